@@ -1,8 +1,8 @@
-//! The core for JavaScript: the functions of `quorate::ask`, exported from wasm. `index.js` and `node.js`
-//! load it and pass strings in.
+//! JavaScript bindings that export the functions of `quorate::ask` from wasm. `index.js` and `node.js` load the
+//! wasm module and pass its arguments as strings.
 //!
-//! The main file contains what Raft needs. Everything else is in separate files, which are fetched when a
-//! function needs them.
+//! The main wasm file contains only the code needed to run Raft. Everything else is in separate files (parts),
+//! which are fetched on demand.
 #![cfg(target_arch = "wasm32")]
 
 mod script;
@@ -19,16 +19,16 @@ use std::time::Duration;
 use wasm_bindgen::prelude::*;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// Makes panics appear in the console with their place in the code.
+/// Installs a hook that logs panics to the console, with their source location.
 #[wasm_bindgen(start)]
 pub fn start() {
     console_error_panic_hook::set_once();
 }
 
-/// An answer that may have to wait for a part.
+/// The result of an API call, which may have to wait for a wasm part to load.
 type Answer = Pin<Box<dyn Future<Output = Result<JsValue, JsValue>>>>;
 
-/// The functions that need the other protocols and the gallery.
+/// The lazily loaded entry points that need the gallery or protocols other than Raft.
 struct Rest {
     scenario: fn(&str) -> Result<Scenario, Wrong>,
     answer: fn(String, String, String) -> Answer,
@@ -41,7 +41,7 @@ fn open_rest() -> Result<Rest, SplitLoaderError> {
     Ok(Rest { scenario: ask::scenario, answer: |name, text, options| Box::pin(answer(name, text, options)) })
 }
 
-/// Calls the function of [`ask`] that has this name.
+/// Calls the function named `name` in [`ask`].
 async fn answer(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
     let job = |job| JsValue::from(Job(job));
     if !matches!(name.as_str(), "check" | "survive" | "link")
@@ -74,7 +74,8 @@ fn open_quorum() -> Result<Quorum, SplitLoaderError> {
     })
 }
 
-/// A function of a scenario's text and options. Each is a part of its own.
+/// An API function that takes a scenario's text and options. Each of these functions is in its own lazily loaded
+/// wasm file.
 type Question<T> = fn(&str, &str) -> Result<T, Wrong>;
 
 #[wasm_split(link, fallible)]
@@ -98,12 +99,12 @@ fn open_find() -> Result<Question<ask::Job>, SplitLoaderError> {
     Ok(ask::find)
 }
 
-/// A part that was fetched, or an error if that failed.
+/// Converts a failure to fetch a lazily loaded wasm file into a JavaScript error.
 fn part<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue> {
     Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
 }
 
-/// The scenario of a text. If it cannot be read with Raft alone, the rest is fetched.
+/// Parses a scenario. If that fails with only Raft loaded, fetches the other protocols and tries again.
 async fn scenario(text: &str) -> Result<Scenario, JsValue> {
     match from_json(text) {
         Ok(scenario) => Ok(scenario),
@@ -122,7 +123,7 @@ fn object(value: &impl Serialize) -> Result<JsValue, JsValue> {
     Ok(value.serialize(&Serializer::json_compatible())?)
 }
 
-/// Replaces whole numbers that JavaScript cannot represent exactly by strings.
+/// Converts integers that JavaScript cannot represent exactly to strings.
 fn hold(value: &mut Value) {
     match value {
         Value::Number(number) if number.as_u64().is_some_and(|whole| whole > 1 << 53) => {
@@ -134,13 +135,13 @@ fn hold(value: &mut Value) {
     }
 }
 
-/// See [`scenario::encoding_of`].
+/// Returns the name of the text encoding of a file's bytes. See [`scenario::encoding_of`].
 #[wasm_bindgen]
 pub fn encoding(bytes: &[u8]) -> String {
     scenario::encoding_of(bytes).to_owned()
 }
 
-/// See [`ask::run`].
+/// Simulates a scenario and returns its trace and digest. See [`ask::run`].
 #[wasm_bindgen]
 pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
     let scenario = scenario(&text).await?;
@@ -158,35 +159,37 @@ pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
     )
 }
 
-/// See [`ask::quorum`].
+/// Analyses a quorum system. See [`ask::quorum`].
 #[wasm_bindgen]
 pub async fn quorum(system: String) -> Result<JsValue, JsValue> {
     part(open_quorum().await)?(&system)
 }
 
-/// Calls any other function of [`ask`] by its name. An export for each would make the main file larger.
+/// Calls a function of [`ask`] by name, for the functions that have no export of their own. More exports would make
+/// the main wasm file larger.
 #[wasm_bindgen]
 pub async fn call(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
     (part(open_rest().await)?.answer)(name, text, options).await
 }
 
-/// See [`ask::Job`]. `index.js` carries it out, and frees it unless it takes the answer.
+/// A parameter sweep or counterexample search in progress (see [`ask::Job`]). `index.js` drives the job, and must
+/// free it unless it calls `answer`, which consumes it.
 #[wasm_bindgen]
 pub struct Job(ask::Job);
 
 #[wasm_bindgen]
 impl Job {
-    /// See [`ask::Job::advance`].
+    /// Performs the next slice of the job's work. See [`ask::Job::advance`].
     pub fn advance(&mut self, elapsed_ms: f64) -> Result<bool, JsValue> {
         self.0.advance(Duration::from_micros((elapsed_ms * 1e3) as u64)).map_err(error)
     }
 
-    /// See [`ask::Job::progress`].
+    /// Returns the job's progress as a JavaScript value. See [`ask::Job::progress`].
     pub fn progress(&self) -> Result<JsValue, JsValue> {
         parsed(self.0.progress())
     }
 
-    /// See [`ask::Job::answer`].
+    /// Consumes the job and returns its result. See [`ask::Job::answer`].
     pub fn answer(self) -> Result<JsValue, JsValue> {
         parsed(self.0.answer())
     }

@@ -1,4 +1,4 @@
-//! Fetches the interpreter when a question is about scripted nodes.
+//! Loads the JavaScript interpreter when a scenario has scripted nodes.
 
 #[path = "../page/platform/interpreter/binding.rs"]
 mod binding;
@@ -13,7 +13,7 @@ extern "C" {
     async fn read_interpreter() -> Result<JsValue, JsValue>;
 }
 
-/// Makes sure that the scripts of a scenario can run.
+/// Loads the interpreter if the scenario has a script and the interpreter is not loaded yet.
 pub(crate) async fn prepare(scenario: &Scenario) -> Result<(), JsValue> {
     if scenario.has_script() && !sandbox::is_ready() {
         binding::install(read_interpreter().await?);

@@ -1,23 +1,23 @@
-//! Finds the mistakes in the declarations of a protocol that the compiler cannot see.
+//! Checks a protocol's declarations for errors that the compiler cannot detect.
 
 use crate::guard::{Place, attempt};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Fact, Lang, PropertyKind, SettingKind, Spec};
 use quorate::scenario;
 
-/// The most lines of a table: a code has one byte.
+/// The maximum number of entries in a `Spec` table, because an entry's code is one byte.
 const CODES_MAX: usize = 255;
-/// The most timers, and the most safety properties: the explorer keeps a bit for each.
+/// The maximum number of timers, and of safety properties, because the explorer stores each set as a bit mask.
 const BITS_MAX: usize = 32;
 
-/// A sentence for each mistake of a registered protocol.
+/// Returns a message for each error in the declarations of a registered protocol.
 pub(crate) fn mistakes(entry: &'static Entry) -> Vec<String> {
     let mut found = Mistakes::default();
     found.names(entry.spec);
     found.facts(entry.spec);
     found.settings(entry.spec);
     found.properties(entry);
-    // Reading a scenario relies on all of the above.
+    // Scenarios can only be parsed if all of the checks above pass.
     if found.0.is_empty() {
         found.layout(entry);
         found.scenarios(entry);
@@ -28,7 +28,7 @@ pub(crate) fn mistakes(entry: &'static Entry) -> Vec<String> {
 #[derive(Default)]
 struct Mistakes(Vec<String>);
 
-/// Notes a mistake unless a condition holds.
+/// Records an error unless the condition holds.
 macro_rules! expect {
     ($found:ident, $holds:expr, $($sentence:tt)+) => {
         $found.0.extend((!$holds).then(|| format!($($sentence)+)))
@@ -54,7 +54,7 @@ impl Mistakes {
         self.table("timers", spec.timers.iter().map(|timer| timer.name), BITS_MAX);
         self.table("settings", spec.settings.iter().map(|setting| setting.id), CODES_MAX);
         self.table("flaws", spec.flaws.iter().map(|flaw| flaw.id), CODES_MAX);
-        // The compiler keeps these names apart, except from those of a protocol that runs inside this one.
+        // The compiler already ensures that these names are unique, except for those of a nested protocol.
         for (table, lines) in [("rules", spec.rules.len()), ("messages", spec.messages.len())] {
             expect!(self, lines <= CODES_MAX, "`{table}` must have at most {CODES_MAX} entries.");
         }

@@ -1,14 +1,16 @@
-//! Quorate for a protocol of your own: the page, the command, links, stories, the search and the explorer.
+//! Runs your own protocol in Quorate, with the playground, the CLI, share links, stories, the counterexample search
+//! and the model checker.
 //!
 //! `quorate new my-protocol` writes a package that uses this crate. The package does three things:
 //!
 //! 1. It implements [`Protocol`](model::Protocol): a node as a state machine without I/O, clock or randomness. The
 //!    macros of [`model::declare`] name its messages, timers, roles, settings and rules.
-//! 2. It implements [`Listed`]: the properties that the protocol promises, and its scenarios. [`check`] has the usual
-//!    properties.
-//! 3. It hands the node's type to a [`Playground`], in its `main` and in its tests.
+//! 2. It implements [`Listed`], which lists the protocol's scenarios and the properties that it guarantees.
+//!    [`check`] provides the common properties.
+//! 3. It passes the node's type to a [`Playground`], in its `main` and in its tests.
 //!
-//! An existing implementation goes behind an adapter. If it cannot be cloned, [`Replayed`] stands in for it.
+//! To use an existing implementation, write an adapter for it. If the implementation cannot be cloned, wrap it in
+//! [`Replayed`].
 //!
 //! # Mistakes
 //!
@@ -20,11 +22,12 @@
 //! | a step never ends | the same in the page; the command names the node and exits after five seconds |
 //! | a safety property panics | it is violated with the reason |
 //!
-//! Each node runs twice, and is cloned for every checkpoint, so it must keep no state behind an `Rc<RefCell>` or the like.
-//! Liveness properties, figures, `asks`, and handwritten `Clone`, `Hash` and `Default` run without
-//! protection. Endless recursion ends the command with Rust's own message; the page usually survives it.
+//! Each node runs twice and is cloned for every checkpoint, so it must not keep state behind a shared pointer such
+//! as `Rc<RefCell>`. Defects are not caught in liveness properties, figures, `asks`, or handwritten `Clone`, `Hash`
+//! and `Default` implementations. Infinite recursion aborts the CLI with Rust's stack overflow message, but the
+//! playground usually recovers from it.
 //!
-//! Two ids of settings have a meaning of their own: [`model::COPIES`] and [`machines::MACHINE`].
+//! Two setting IDs have a special meaning: [`model::COPIES`] and [`machines::MACHINE`].
 //!
 //! # Versions
 //!
@@ -57,7 +60,8 @@ pub mod prelude {
     pub use crate::{Details, Listed, Nodes, Step, check, model, scenarios};
 }
 
-/// A text that is the same in every language of the page. The declaring macros use it too, so import it by name.
+/// Creates a text that is the same in every interface language. The declaration macros also use this macro, so
+/// import it by name.
 ///
 /// To translate a protocol, write `quorate_kit::model::translations!(crate);` instead of this import, and add the files
 /// that [`model::lang`] describes.

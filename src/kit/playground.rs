@@ -1,4 +1,4 @@
-//! Registers outside protocols, and runs the page, the command or a test with them.
+//! Registers third-party protocols, and runs the playground, the CLI or a test with them.
 
 use crate::examine;
 use crate::guard::{Guarded, is_defect};
@@ -10,14 +10,14 @@ use quorate::sim::{Cluster, Progress};
 use std::any::type_name;
 use std::process::ExitCode;
 
-/// The work that is done at a time.
+/// The work budget for each call that advances a simulation, a counterexample search or a shrinker.
 const SLICE: u32 = 10_000;
 const STORM: &str =
     "reached the event limit before it finished. Check whether the nodes cause a message storm.";
 
-/// Quorate with protocols of your own, which come before the built-in ones.
+/// An instance of Quorate that includes your own protocols, listed before the built-in ones.
 ///
-/// A program has one list of protocols, so all playgrounds in it must name the same ones.
+/// The protocol catalogue is global, so all playgrounds in a program must use the same protocols.
 #[derive(Debug)]
 #[must_use]
 pub struct Playground {
@@ -25,7 +25,7 @@ pub struct Playground {
 }
 
 impl Playground {
-    /// A playground that opens with the first scenario of this protocol.
+    /// Creates a playground that opens with the first scenario of protocol `P`.
     pub fn of<P: Listed>() -> Self {
         Self { guests: Vec::new() }.and::<P>()
     }
@@ -36,8 +36,8 @@ impl Playground {
         self
     }
 
-    /// Runs the program. Natively it is the command `quorate` with two more subcommands, `serve` and `build`. They
-    /// compile the same program to WebAssembly, where it is the page.
+    /// Runs the program. A native build runs the `quorate` CLI with two extra subcommands, `serve` and `build`.
+    /// These compile the same program to WebAssembly, where this function starts the web playground.
     #[must_use]
     pub fn run(self) -> ExitCode {
         #[cfg(target_arch = "wasm32")]
@@ -53,10 +53,11 @@ impl Playground {
         crate::site::command(self.register().err())
     }
 
-    /// Replays the scenarios of the protocols, twice each.
+    /// Verifies the claims in every scenario of the protocols, and runs each scenario twice to check that it is
+    /// deterministic.
     ///
     /// # Panics
-    /// If a claim or a story is untrue, or the two runs differ.
+    /// Panics if a claim or a story does not match the run, or if the two runs differ.
     #[track_caller]
     pub fn assert_claims(&self) {
         let names = self.entries().into_iter().flat_map(|entry| entry.scenarios);
@@ -80,11 +81,12 @@ impl Playground {
         }
     }
 
-    /// Searches this number of schedules around the first scenario of each protocol, and again for each flaw.
+    /// Searches for counterexamples in `schedules` random schedules based on each protocol's first scenario, then
+    /// repeats the search with each flaw enabled.
     ///
     /// # Panics
-    /// If a promised property breaks without a flaw, a flaw does not break the property that it names, or a schedule
-    /// is too large to be checked.
+    /// Panics if a guaranteed property is violated with no flaw enabled, if a flaw does not violate the property
+    /// that it declares, or if a schedule is too large to check.
     #[track_caller]
     pub fn assert_safe(&self, schedules: u64) {
         for entry in self.entries() {
@@ -108,11 +110,12 @@ impl Playground {
         }
     }
 
-    /// Runs a scenario document. `find --test` writes tests that call this. They name the node's type by the module
-    /// that defines it, so make that public or shorten the path.
+    /// Runs a JSON scenario and asserts that its properties hold. `find --test` generates tests that call this
+    /// method. They refer to the node's type through the module that defines it, so make that module public or
+    /// shorten the path.
     ///
     /// # Panics
-    /// If the document cannot be read, or a property is violated or undecided.
+    /// Panics if the document cannot be parsed, a property is violated, or a check is inconclusive.
     #[track_caller]
     pub fn assert_holds(&self, document: &str) {
         self.entries();
@@ -128,7 +131,7 @@ impl Playground {
         self.register().unwrap_or_else(|mistakes| panic!("{mistakes}"))
     }
 
-    /// Puts the protocols into the catalogue. The error has a line for each mistake in their declarations.
+    /// Adds the protocols to the catalogue. On failure, the message has one line for each error in their declarations.
     fn register(&self) -> Result<Vec<&'static Entry>, String> {
         if !catalogue::register(&self.guests) {
             return Err("All playgrounds in a program must use the same protocols.".to_owned());
@@ -154,7 +157,7 @@ fn search(around: &Scenario, property: Option<&'static str>, schedules: u64) -> 
     finder.found().cloned()
 }
 
-/// A failure in a sentence, with the smallest scenario that shows it.
+/// Shrinks a counterexample, and returns a description of the violation with a link to the shrunk scenario.
 fn simplified(found: &Found) -> String {
     let mut shrinker = Shrinker::new(found);
     while !shrinker.advance(SLICE) {}

@@ -1,4 +1,4 @@
-//! Copies a state machine that cannot be cloned, by giving a new one the same inputs.
+//! Copies a state machine that cannot be cloned, by replaying its inputs on a new instance.
 
 use crate::guard::progress;
 use std::fmt;
@@ -7,11 +7,11 @@ use std::rc::Rc;
 
 /// A state machine that reaches the same state whenever it gets the same inputs.
 pub trait Replay {
-    /// The data that it starts from, such as its configuration and its disk.
+    /// The data that the machine starts from, such as its configuration and durable state.
     type Start: Hash;
-    /// An input.
+    /// An input to the state machine, which is recorded for replay.
     type Input: Hash;
-    /// The result of an input.
+    /// The value that the state machine returns for an input.
     type Output;
 
     /// Starts the machine.
@@ -20,8 +20,9 @@ pub trait Replay {
     fn step(&mut self, input: &Self::Input) -> Self::Output;
 }
 
-/// A state machine with the `Clone`, `Eq`, `Hash` and `Debug` that a node needs. A clone copies the list of inputs, and
-/// replays it when it first takes a step. Machines are compared by a 64-bit hash of their inputs.
+/// Wraps a state machine to provide the `Clone`, `Eq`, `Hash` and `Debug` implementations that a node needs. A
+/// clone copies the list of inputs and replays them before its first step. Machines are compared by a 64-bit hash
+/// of their inputs.
 ///
 /// ```
 /// use quorate_kit::{Replay, Replayed};
@@ -43,18 +44,18 @@ pub trait Replay {
 pub struct Replayed<M: Replay> {
     start: Rc<M::Start>,
     inputs: Vec<Rc<M::Input>>,
-    /// A hash of the start and all inputs, so that a comparison does not grow with the run.
+    /// A hash of the starting data and all inputs, which makes comparisons take constant time.
     history: u64,
     machine: Option<Box<M>>,
 }
 
 impl<M: Replay> Replayed<M> {
-    /// A machine before its first input.
+    /// Creates a machine that has received no inputs.
     pub fn new(start: M::Start) -> Self {
         Self { history: hash(&start), start: Rc::new(start), inputs: Vec::new(), machine: None }
     }
 
-    /// Handles an input, and remembers it.
+    /// Handles an input and records it for replay.
     pub fn step(&mut self, input: M::Input) -> M::Output {
         let machine = self.machine.get_or_insert_with(|| {
             let mut machine = Box::new(M::start(&self.start));

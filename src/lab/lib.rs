@@ -8,8 +8,8 @@
 //! 2. [`model::Turn`] is what a handler gets: the configuration, the node's own time, and the
 //!    [`Effects`](model::Effects) in which it sends messages, sets timers, writes to disk, answers clients, and gives
 //!    the reason for each step.
-//! 3. [`model::declare`] has the macros that declare messages, timers, settings, reasons and their words, each in one
-//!    place.
+//! 3. [`model::declare`] has the macros that declare messages, timers, settings and rules together with their
+//!    display texts.
 //! 4. [`quorum::Rule`] and [`quorum::Tally`] count votes, [`model::Log`] keeps and repairs a log, and
 //!    [`machines::Machine`] is what the log is applied to.
 //! 5. [`sim`] runs the nodes in a world with a network, disks, clocks, clients and faults, and records a

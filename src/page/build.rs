@@ -1,10 +1,10 @@
-//! Prepares the page's wasm for being split.
+//! Sets the linker flags needed to split the playground's wasm into lazily loaded parts.
 
 use std::env;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// The tools that process the compiled wasm.
+/// The source files of the tools that post-process the compiled wasm.
 const TOOLS: [&str; 5] = [
     "../../xtask/wasm-bindgen/main.rs",
     "../../xtask/wasm-bindgen/merge.rs",
@@ -18,10 +18,10 @@ fn main() {
     if env::var_os("CARGO_FEATURE_SPLIT").is_none() {
         return;
     }
-    // The splitter needs the relocations to see which function uses which.
+    // The splitter needs the relocations to build the call graph.
     println!("cargo::rustc-link-arg-bins=--emit-relocs");
-    // Trunk names the files by a hash of what is linked here. The build id makes that hash depend on the
-    // tools as well, so that files processed by other tools do not share a name in caches.
+    // Trunk names its output files after a hash of the linked binary. The build ID makes that hash depend on the
+    // tools too, so that files processed by different tool versions have different names in caches.
     let mut tools = DefaultHasher::new();
     for file in TOOLS {
         println!("cargo::rerun-if-changed={file}");

@@ -1,16 +1,16 @@
-//! The page: Yew components and access to the browser, nothing else. It names no protocol: names, phases,
-//! roles and settings come from the tables of a `Spec`.
+//! The web playground. This package contains only Yew components and browser access. It has no protocol-specific
+//! code, because names, phases, roles and settings come from each protocol's `Spec`.
 //!
-//! One component owns the session and wall time. All panels read the session and act on it through a `Host`.
+//! The root component owns the session and the wall clock. All panels read and change the session through a `Host`.
 //! `stage` and `timeline` draw outside the virtual DOM, once per animation frame.
 //!
-//! The folders are floors: each imports only those before it in the list of `tests/project/layers.rs`, and reaches
-//! the others through the `Host`.
+//! The folders form layers. Each imports only the folders listed before it in `tests/project/layers.rs`, and
+//! reaches the others through the `Host`.
 //!
-//! Long computations run in a worker, which loads the same wasm: see `platform::worker`.
+//! Long computations run in a web worker, which loads the same wasm. See `platform::worker`.
 //!
-//! The page is a separate package, so that it is compiled for size and the library for speed, and so that the
-//! library cannot depend on a browser.
+//! The playground is a separate package so that it can be optimised for size while the simulator is optimised for
+//! speed, and so that the library cannot depend on a browser.
 //!
 //! From the lowest layer to the highest, the folders are:
 //!
@@ -48,7 +48,7 @@ mod timeline;
 mod watch;
 mod words;
 
-/// Starts the page. In a worker there is no window; there, the same wasm carries out long computations.
+/// Starts the playground. In a web worker, which has no `window`, it runs a background computation instead.
 pub fn run() {
     if platform::dom::window().is_some() { shell::app::run() } else { platform::worker::run() }
 }

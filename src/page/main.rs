@@ -1,4 +1,4 @@
-//! The page with the built-in protocols.
+//! The entry point of the playground with the built-in protocols.
 
 fn main() {
     #[cfg(target_arch = "wasm32")]

@@ -5,15 +5,16 @@ use crate::model::{
 };
 use crate::model::{Flaw, Notice, RuleWord, Setting, TimerWord};
 
-/// The mapping from the terms of an inner protocol to those of an outer one.
+/// Converts the messages, timers, writes and rules of an inner protocol `I` to those of an outer protocol `O`.
 pub struct Shell<I: Protocol, O: Protocol> {
-    /// A message.
+    /// Wraps an inner message in an outer message.
     pub say: fn(I::Message) -> O::Message,
-    /// A timer.
+    /// Wraps an inner timer in an outer timer.
     pub time: fn(I::Timer) -> O::Timer,
-    /// A write to disk.
+    /// Wraps an inner disk write in an outer disk write.
     pub note: fn(<I::Durable as Durable>::Write) -> <O::Durable as Durable>::Write,
-    /// The index of the first inner rule among the outer rules.
+    /// The index at which the inner protocol's rules (the explanations of its actions) begin in the outer
+    /// protocol's rule table.
     pub rules: u8,
 }
 
@@ -21,12 +22,12 @@ pub struct Shell<I: Protocol, O: Protocol> {
 pub enum Told {
     /// An answer to a client.
     Reply(RequestId, Outcome),
-    /// A slot is decided.
+    /// The inner protocol has committed this entry at this log index.
     Decide(Index, Entry),
 }
 
 impl<I: Protocol, O: Protocol> Shell<I, O> {
-    /// Hands on an inner node's effects, in order; its answers and decisions are told to `hear`.
+    /// Forwards an inner node's effects in order, except for replies and decisions, which are passed to `on_output`.
     pub fn pass(
         &self,
         effects: &mut Effects<I>,
@@ -53,7 +54,8 @@ impl<I: Protocol, O: Protocol> Shell<I, O> {
     }
 }
 
-/// A fact whose code is moved up by the length of the table before it.
+/// Shifts the numeric type code of a traced message or protocol rule by `by`, because the inner protocol's codes
+/// follow those of the outer protocol.
 #[must_use]
 pub const fn shifted(fact: Fact, by: u8) -> Fact {
     Fact { code: fact.code.saturating_add(by), args: fact.args }
@@ -77,7 +79,8 @@ macro_rules! joined {
 
 joined!(joined_rules, RuleWord, "Two tables of rules as one.");
 
-/// The rules of an inner protocol, with notable ones reduced to steps.
+/// Copies an embedded protocol's rule descriptions, lowering their importance from `Notable` to `Step` so that its
+/// events are not highlighted.
 #[must_use]
 pub const fn quiet<const N: usize>(rules: &[RuleWord]) -> [RuleWord; N] {
     let mut all = [rules[0]; N];

@@ -1,40 +1,40 @@
-//! The papers that several protocols rest on.
+//! Citations shared by several protocols.
 
 use crate::model::Source;
 
-/// The parliament of Paxos, where Paxos is from.
+/// The paper that introduced Paxos.
 pub(crate) const PARLIAMENT: Source =
     Source { by: "L. Lamport", title: "The Part-Time Parliament, TOCS", year: 1998 };
-/// Paxos without a parliament.
+/// Lamport's simplified explanation of Paxos.
 pub(crate) const PAXOS: Source =
     Source { by: "L. Lamport", title: "Paxos Made Simple, SIGACT News", year: 2001 };
-/// Phases with quorums of their own.
+/// The paper that lets each Paxos phase use different quorums.
 pub(crate) const FLEXIBLE: Source = Source {
     by: "H. Howard, D. Malkhi, A. Spiegelman",
     title: "Flexible Paxos: Quorum Intersection Revisited, OPODIS",
     year: 2016,
 };
-/// Raft.
+/// The extended Raft paper.
 pub(crate) const RAFT: Source = Source {
     by: "D. Ongaro, J. Ousterhout",
     title: "In Search of an Understandable Consensus Algorithm (Extended Version), USENIX ATC",
     year: 2014,
 };
-/// Two-phase commit, and what it is to be in doubt.
+/// The source for two-phase commit and in-doubt transactions.
 pub(crate) const DATABASES: Source =
     Source { by: "J. Gray", title: "Notes on Data Base Operating Systems, LNCS 60", year: 1978 };
-/// Paxos Commit.
+/// The paper that introduced Paxos Commit.
 pub(crate) const COMMIT: Source =
     Source { by: "J. Gray, L. Lamport", title: "Consensus on Transaction Commit, TODS", year: 2006 };
-/// Quorums of votes.
+/// The paper that introduced quorums of weighted votes.
 pub(crate) const WEIGHTED: Source =
     Source { by: "D. K. Gifford", title: "Weighted Voting for Replicated Data, SOSP", year: 1979 };
-/// Leases.
+/// The paper that introduced leases.
 pub(crate) const LEASES: Source = Source {
     by: "C. Gray, D. Cheriton",
     title: "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency, SOSP",
     year: 1989,
 };
-/// Fencing tokens.
+/// The article that explains fencing tokens.
 pub(crate) const LOCKING: Source =
     Source { by: "M. Kleppmann", title: "How to do distributed locking", year: 2016 };

@@ -1,10 +1,9 @@
-//! A cluster for tests, moved by hand: no clock, no queue, no chance. Every message waits in a pool
-//! until it is delivered, dropped or doubled by name; every timer that is set waits to be fired.
+//! A manually driven test cluster with no clock, event queue or randomness. Messages stay in flight until the test
+//! delivers, drops or duplicates them, and timers wait until the test fires them.
 //!
-//! Disks take no time, so that what a step persists is on disk when the step ends, unless
-//! [`Rig::slow_disks`] makes writes wait to be finished by name; a crash leaves what is on disk and nothing
-//! else. Messages to oneself are delivered at once, as the simulator does. A [`Monitor`] watches every step,
-//! and `after_each` may add a protocol's own invariants.
+//! Disk writes complete within the step, unless [`Rig::slow_disks`] makes them wait until the test completes them.
+//! Only the disk survives a crash. As in the simulator, a node's messages to itself are delivered immediately. A
+//! [`Monitor`] checks every step, and `after_each` can add protocol-specific invariants.
 
 use crate::catalogue;
 use crate::check::{Monitor, Property};
@@ -24,17 +23,17 @@ mod slips;
 pub use slips::Play;
 use slips::Slips;
 
-/// The node that the papers call `S1`, `S2`…
+/// Returns the ID of node `S1`, `S2` and so on, numbered from 1 as in the papers.
 pub fn s(number: u8) -> NodeId {
     NodeId(number - 1)
 }
 
-/// A write of a value to `x`.
+/// Returns an operation that writes `value` to the key `x`.
 pub fn write(value: u32) -> Op {
     Op::Write { key: Key(0), value: Value(value) }
 }
 
-/// The properties that the catalogue watches in a run of a protocol.
+/// Returns the properties that the catalogue lists for the protocol.
 pub fn properties<P: Protocol>() -> Vec<Box<dyn Property>> {
     (registered::<P>().properties)()
 }
@@ -62,20 +61,19 @@ struct Site<P: Protocol> {
     timers: BTreeMap<u8, (P::Timer, SpanRange)>,
 }
 
-/// A cluster moved by hand.
+/// A test cluster whose messages, timers and crashes are controlled manually.
 pub struct Rig<P: Protocol> {
     config: P::Config,
     settings: Settings,
-    /// The weights that it began with.
     began: Vec<u8>,
     cluster: Cluster<P>,
     pool: VecDeque<Parcel<P>>,
     requested: Vec<Command>,
     decides: Vec<(NodeId, Index, Command)>,
     replies: Vec<(NodeId, RequestId, Outcome)>,
-    /// The context that each client received for a key with its answers.
+    /// The causal context that each client has received for each key.
     given: BTreeMap<(ClientId, Key), Context>,
-    /// The context that a client hands in with each request, and again with each retry.
+    /// The causal context sent with each request, which retries reuse.
     handed: BTreeMap<RequestId, Option<Context>>,
     reasons: Vec<(NodeId, Fact)>,
     monitor: Monitor,
@@ -87,11 +85,11 @@ pub struct Rig<P: Protocol> {
     out: Effects<P>,
 }
 
-/// The part of the rig that a watcher sees.
+/// The part of the rig that property checks can inspect.
 struct Cluster<P: Protocol> {
     sites: Vec<Site<P>>,
     rule: Rule,
-    /// The configurations that may follow.
+    /// The quorum rules of the planned configuration changes.
     later: Vec<Rule>,
 }
 
@@ -125,23 +123,23 @@ impl<P: Protocol> Nodes for Cluster<P> {
 }
 
 impl<P: Protocol> Rig<P> {
-    /// Nodes of equal weight, majorities for every phase, default settings; all nodes started.
+    /// Starts a cluster with equal weights, majority quorums and default settings.
     pub fn majority(nodes: usize) -> Self {
         Self::tuned(nodes, |_| {})
     }
 
-    /// The same with some settings or flaws changed.
+    /// Starts a cluster with equal weights and majority quorums, letting `tune` change settings or enable flaws.
     pub fn tuned(nodes: usize, tune: impl FnOnce(&mut Settings)) -> Self {
         let thresholds = vec![nodes as u32 / 2 + 1; P::SPEC.phases.len()];
         Self::new(&vec![1; nodes], &thresholds, tune)
     }
 
-    /// Any weights and thresholds.
+    /// Starts a cluster with the given weights and quorum thresholds.
     pub fn new(weights: &[u8], thresholds: &[u32], tune: impl FnOnce(&mut Settings)) -> Self {
         Self::planned(weights, thresholds, &[], tune)
     }
 
-    /// The same with configurations that may follow.
+    /// Starts a cluster that can switch to any of the quorum rules in `later` through a membership change.
     pub fn planned(
         weights: &[u8],
         thresholds: &[u32],
@@ -153,7 +151,7 @@ impl<P: Protocol> Rig<P> {
         let mut config = P::configure(&Setup::new(&Rule::new(weights, thresholds), &settings));
         P::plan(&mut config, later);
         let mut out = Effects::default();
-        // Booted once to have something in every place, then started properly, with effects kept.
+        // Boot placeholder nodes and discard their effects. The restart below is the real start.
         let sites = NodeId::all(weights.len())
             .map(|me| {
                 let turn = &mut Turn { me, config: &config, now: LocalTime(0), out: &mut out };
@@ -187,21 +185,21 @@ impl<P: Protocol> Rig<P> {
         rig
     }
 
-    /// Watches these properties from now on.
+    /// Makes the test cluster check `properties` whenever a node has handled an input.
     pub fn watch(mut self, properties: Vec<Box<dyn Property>>) -> Self {
         self.monitor = Monitor::new(properties);
         self
     }
 
-    /// Watches all properties that the catalogue watches in a run of the protocol.
+    /// Checks all properties that the catalogue lists for the protocol.
     pub fn watch_all(self) -> Self {
         self.watch(properties::<P>())
     }
 
-    /// Watches those of them that the protocol promises without more.
+    /// Checks only the properties that the protocol guarantees without further assumptions.
     pub fn watch_promised(self) -> Self {
         let mut promised = properties::<P>();
-        // A rig lets timers run out at any time.
+        // A rig can fire timers at any time.
         let plan = Plan { timers_by_hand: true, ..Plan::calm(self.cluster.rule.clone(), 0) };
         let entry = registered::<P>();
         let holds = |id| entry.unpromised(id).is_none() && entry.unmet(id, &plan, &self.settings).is_none();
@@ -209,8 +207,8 @@ impl<P: Protocol> Rig<P> {
         self.watch(promised)
     }
 
-    /// Watches all that can hold where [`reseed`](Self::reseed) has filled the disks: nobody was seen to ask
-    /// for what is on them, or to broadcast it.
+    /// Checks all properties except integrity and validity. Use it with
+    /// [`restart_with_disk`](Self::restart_with_disk), whose disk contents were never requested or broadcast.
     pub fn watch_reseeded(self) -> Self {
         let mut properties = properties::<P>();
         properties.retain(|property| !["integrity", "validity"].contains(&property.word().id));
@@ -223,7 +221,7 @@ impl<P: Protocol> Rig<P> {
         self
     }
 
-    /// From now on writes wait for [`Rig::written`].
+    /// Makes subsequent disk writes wait for [`Rig::complete_write`].
     pub fn slow_disks(mut self) -> Self {
         self.slow_disks = true;
         self
@@ -231,7 +229,7 @@ impl<P: Protocol> Rig<P> {
 
     // Actions on the rig.
 
-    /// Delivers the oldest message from one node to another; there must be one.
+    /// Delivers the oldest message from `from` to `to`. Panics if there is none.
     pub fn deliver(&mut self, from: NodeId, to: NodeId) {
         assert!(self.try_deliver(from, to), "nothing is on its way from {from} to {to}");
     }
@@ -242,7 +240,7 @@ impl<P: Protocol> Rig<P> {
         place.inspect(|place| self.deliver_at(*place)).is_some()
     }
 
-    /// Delivers the message at a place of the pool, oldest first; to a crashed node it is lost.
+    /// Delivers the in-flight message at `index`, where 0 is the oldest. The message is lost if its receiver is down.
     pub fn deliver_at(&mut self, place: usize) {
         let Some(Parcel { from, to, message }) = self.pool.remove(place) else { return };
         self.inject(from, to, message);
@@ -258,7 +256,7 @@ impl<P: Protocol> Rig<P> {
         self.deliver_where(|_| true);
     }
 
-    /// Delivers, oldest first, the messages that fit, including newly caused ones, until none fits.
+    /// Delivers matching messages, oldest first, until none are left. This includes messages sent in response.
     pub fn deliver_where(&mut self, fits: impl Fn(&Parcel<P>) -> bool) {
         for _ in 0..100_000 {
             let Some(place) = self.pool.iter().position(&fits) else { return };
@@ -292,33 +290,33 @@ impl<P: Protocol> Rig<P> {
         self.pool.retain(|parcel| ![(a, b), (b, a)].contains(&(parcel.from, parcel.to)));
     }
 
-    /// Puts a second copy of the oldest message from one node to another at the end of the pool.
+    /// Duplicates the oldest message from `from` to `to`, and queues the copy last.
     pub fn double(&mut self, from: NodeId, to: NodeId) {
         let found = self.pool.iter().find(|parcel| parcel.from == from && parcel.to == to);
         let message = found.map(|parcel| parcel.message.clone()).expect("nothing is on its way");
         self.pool.push_back(Parcel { from, to, message });
     }
 
-    /// Takes the oldest message between two nodes out of the pool, to be injected later.
+    /// Removes and returns the oldest message from `from` to `to`, so that it can be injected later.
     pub fn take(&mut self, from: NodeId, to: NodeId) -> P::Message {
         let place = self.pool.iter().position(|parcel| parcel.from == from && parcel.to == to);
         place.and_then(|place| self.pool.remove(place)).expect("nothing is on its way").message
     }
 
-    /// Lets a timer run out; it must be set.
+    /// Fires a timer. Panics if the timer is not set.
     pub fn timeout(&mut self, node: NodeId, timer: P::Timer) {
         let set = self.timer(node, timer);
         assert!(set.is_some(), "{timer:?} of {node} is not set");
         self.fire(node, timer);
     }
 
-    /// Lets a timer run out by hand, whether it is set or not.
+    /// Fires a timer even if it is not set.
     pub fn fire(&mut self, node: NodeId, timer: P::Timer) {
         self.cluster.sites[node.index()].timers.remove(&timer.code());
         self.input(node, Input::Timer(timer));
     }
 
-    /// A client asks a node for something; the id of the request.
+    /// Sends a client request to a node and returns the request's ID.
     pub fn request(&mut self, node: NodeId, op: Op) -> RequestId {
         self.seq += 1;
         let id = RequestId { client: ClientId(0), seq: self.seq };
@@ -326,7 +324,7 @@ impl<P: Protocol> Rig<P> {
         id
     }
 
-    /// A client asks under an id of its own: a retry, for one.
+    /// Sends a client request with a given ID, for example to retry it.
     pub fn request_as(&mut self, node: NodeId, id: RequestId, op: Op) {
         let command = Command { request: id, op };
         if !self.requested.contains(&command) {
@@ -356,7 +354,8 @@ impl<P: Protocol> Rig<P> {
         self.finish(node, out, true);
     }
 
-    /// An operator edits every node's files: from now on these weights and thresholds are in force.
+    /// Replaces the weights and thresholds on all nodes at once, as if an operator had edited their configuration
+    /// files.
     pub fn edit(&mut self, weights: &[u8], thresholds: &[u32]) {
         self.cluster.rule = Rule::new(weights, thresholds);
         let setup = Setup::new(&self.cluster.rule, &self.settings);
@@ -372,7 +371,7 @@ impl<P: Protocol> Rig<P> {
 
     // Views of the rig.
 
-    /// A node.
+    /// Returns a node's protocol state.
     pub fn node(&self, node: NodeId) -> &P {
         &self.cluster.sites[node.index()].node
     }
@@ -382,7 +381,7 @@ impl<P: Protocol> Rig<P> {
         &self.cluster.sites[node.index()].disk
     }
 
-    /// A node as checkers see it.
+    /// Returns the view of a node that property checks use.
     pub fn inspect(&self, node: NodeId) -> Inspection<'_> {
         self.cluster.inspect(node)
     }
@@ -392,7 +391,7 @@ impl<P: Protocol> Rig<P> {
         NodeId::all(self.cluster.sites.len())
     }
 
-    /// Whether a node runs.
+    /// Returns whether a node is running.
     pub fn is_up(&self, node: NodeId) -> bool {
         self.cluster.sites[node.index()].up
     }
@@ -407,17 +406,17 @@ impl<P: Protocol> Rig<P> {
         &self.pool
     }
 
-    /// The range from which a node's timer was drawn, if it is set.
+    /// Returns the timeout range of a node's timer, or `None` if the timer is not set.
     pub fn timer(&self, node: NodeId, timer: P::Timer) -> Option<SpanRange> {
         self.cluster.sites[node.index()].timers.get(&timer.code()).map(|(_, range)| *range)
     }
 
-    /// Every decision so far: node, slot, command.
+    /// Returns every decision so far as the deciding node, the log index and the decided command.
     pub fn decides(&self) -> &[(NodeId, Index, Command)] {
         &self.decides
     }
 
-    /// Every answer to a client so far.
+    /// Returns every reply to a client so far as the replying node, the request's ID and the outcome.
     pub fn replies(&self) -> &[(NodeId, RequestId, Outcome)] {
         &self.replies
     }
@@ -427,13 +426,13 @@ impl<P: Protocol> Rig<P> {
         self.replies.iter().rfind(|(_, request, _)| *request == id).map(|(_, _, outcome)| *outcome)
     }
 
-    /// The rules that fired at a node, by name, in order.
+    /// Returns the names of the protocol rules that a node has reported as reasons for its actions, oldest first.
     pub fn rules(&self, node: NodeId) -> Vec<&'static str> {
         let fired = self.reasons.iter().filter(|(at, _)| *at == node);
         fired.map(|(_, fact)| P::SPEC.rules[usize::from(fact.code)].name).collect()
     }
 
-    /// The number of times that a rule has fired at a node.
+    /// Returns how often a node has reported the named protocol rule as the reason for an action.
     pub fn fired(&self, node: NodeId, rule: &str) -> usize {
         self.rules(node).into_iter().filter(|name| *name == rule).count()
     }
@@ -449,7 +448,7 @@ impl<P: Protocol> Rig<P> {
         self.monitor.violations()
     }
 
-    /// The names of the properties found broken, in that order.
+    /// Returns the IDs of the violated properties, in order of detection.
     pub fn broken(&self) -> Vec<&'static str> {
         self.violations().iter().map(|violation| violation.property.id).collect()
     }
@@ -474,28 +473,28 @@ impl<P: Protocol> Rig<P> {
     }
 }
 
-/// The relative frequencies of events in a storm.
+/// The relative frequencies of the events in a random test run.
 #[derive(Clone, Copy, Debug)]
 pub struct Storm {
-    /// A random message is delivered.
+    /// The relative frequency of delivering a random message.
     pub deliver: u32,
-    /// A random message is lost.
+    /// The relative frequency of dropping a random message.
     pub lose: u32,
-    /// A random message is doubled.
+    /// The relative frequency of duplicating a random message.
     pub double: u32,
-    /// A random timer that is set runs out.
+    /// The relative frequency of firing a random running timer.
     pub timeout: u32,
-    /// A random node crashes.
+    /// The relative frequency of crashing a random node.
     pub crash: u32,
-    /// A random node that is down starts again.
+    /// The relative frequency of restarting a random node, if it is down.
     pub restart: u32,
-    /// A client writes a new value at a random node.
+    /// The relative frequency of client writes to a random node.
     pub request: u32,
-    /// A client asks a random node for one of the configurations that may follow.
+    /// The relative frequency of asking a random node to switch to one of the planned cluster configurations.
     pub reweigh: u32,
-    /// A client sets two registers at once, and goes where it is sent.
+    /// The relative frequency of client transactions that write two registers, following a redirect if necessary.
     pub pair: u32,
-    /// The disk of a random node is through with what it writes.
+    /// The relative frequency of completing a random node's pending disk write.
     pub written: u32,
 }
 
@@ -517,18 +516,18 @@ impl Default for Storm {
 }
 
 impl Storm {
-    /// The same over slow disks, in which more crashes fall between a message and a write.
+    /// Returns a mix with slow disks and more crashes, so that crashes often fall between a message and a disk write.
     pub fn over_slow_disks() -> Self {
         Self { written: 800, crash: 30, restart: 90, ..Self::default() }
     }
 }
 
-/// A small generator for tests (splitmix64).
+/// A small random number generator for tests (splitmix64).
 #[derive(Clone, Copy, Debug)]
 pub struct Chance(pub u64);
 
 impl Chance {
-    /// A number below `bound`.
+    /// Returns a random number below `bound`.
     pub fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;

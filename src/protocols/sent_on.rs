@@ -1,25 +1,26 @@
-//! Requests whose clients were sent to another node. A client that comes again had no answer there.
+//! Tracks the client requests that a node has redirected. If the same request comes back, the redirect target did
+//! not reply.
 
 use crate::model::{LocalTime, NodeId, NodeSet, RequestId, Span};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The time for which a request is remembered after its client last came.
+/// How long a request is remembered after its latest retry.
 const KEPT: Span = Span::ms(60_000);
 
-/// Old requests are forgotten each time this many new ones are known.
+/// Expired requests are removed whenever the number of tracked requests reaches a multiple of this value.
 const SWEEP: usize = 256;
 
-/// Requests whose clients were sent to another node, with a note on each.
+/// The requests that were redirected to another node, each with caller-defined data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SentOn<T> {
-    /// When the client came last, and the note.
+    /// The time of each request's latest attempt, and its data.
     known: BTreeMap<RequestId, (LocalTime, T)>,
-    /// The same requests, the oldest first.
+    /// The tracked requests, ordered by the time of their latest attempt.
     by_age: BTreeSet<(LocalTime, RequestId)>,
 }
 
 impl<T: Default> SentOn<T> {
-    /// A client comes with a request that is for another node: the note on it, if it has come before.
+    /// Records an attempt at a request. Returns the request's data if this is a retry, or `None` on the first attempt.
     pub fn again(&mut self, request: RequestId, now: LocalTime) -> Option<&mut T> {
         if !self.known.contains_key(&request) {
             if self.known.len() % SWEEP == SWEEP - 1 {
@@ -40,7 +41,7 @@ impl<T: Default> SentOn<T> {
         Some(note)
     }
 
-    /// The other node has the request: its client's next visit counts as the first.
+    /// Forgets a request, for example because the other node has received it. The next attempt counts as the first.
     pub fn forget(&mut self, request: RequestId) {
         if let Some((last, _)) = self.known.remove(&request) {
             self.by_age.remove(&(last, request));
@@ -49,7 +50,8 @@ impl<T: Default> SentOn<T> {
 }
 
 impl SentOn<u32> {
-    /// The node to name to a client: first the preferred one, then at each retry the next that could answer.
+    /// Returns the node to redirect a client to. The first attempt gets `preferred`, and each retry gets the next
+    /// candidate.
     pub fn name(
         &mut self,
         request: RequestId,

@@ -3,21 +3,19 @@
 //! Simulates a cluster that runs a consensus protocol with weighted quorums and timed failures. The
 //! simulation is deterministic, every step has a reason, and every property is checked after every event.
 //!
-//! The lower layers are separate packages, which are exported here again: `quorate-lab` ([`model`],
-//! [`quorum`], [`machines`], [`sim`], [`check`], [`explore`]) and `quorate-protocols` ([`protocols`], and the
-//! [`catalogue`] that lists them).
+//! The lower layers are separate packages, which this crate re-exports: `quorate-lab` ([`model`], [`quorum`],
+//! [`machines`], [`sim`], [`check`], [`explore`]) and `quorate-protocols` ([`protocols`], and the [`catalogue`]
+//! that lists them).
 //!
-//! The layers in this package, each of which only imports earlier ones: [`script`] (nodes in JavaScript),
-//! `verdict` (the summary of a run), `explain` (differences between summaries), [`scenario`] (documents and links),
-//! [`survive`] (what real clusters survive), `lookup` (text search in the gallery),
-//! [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
-//! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
-//! fields), [`task`] (long computations in slices), `rounds` (who asked, who answered, and the result),
-//! [`view`] (pictures), `figure` (a run with one control),
-//! `diagnosis` (the wrong step of a script), [`tell`] (the narrator), [`draw`] (drawing
-//! for the page and for files), [`ask`] (questions of programs, answered as JSON), [`class`] (students' work and its
-//! grades), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
-//! page, and `src/js`, the core for JavaScript.
+//! Each layer in this package imports only earlier layers: [`script`] (JavaScript nodes), `verdict` (run
+//! summaries), `explain` (differences between summaries), [`scenario`] (scenario files and links), [`survive`]
+//! (fault tolerance of real clusters), `lookup` (text search in the gallery), [`history`] (histories from real
+//! systems), [`search`] (finding and shrinking counterexamples), [`compare`] (several protocols under one
+//! scenario), [`sweep`] (parameter sweeps), [`task`] (time-sliced computations), `rounds` (requests, replies and
+//! vote counts), [`view`] (diagram contents), `figure` (an embedded run with one control), `diagnosis` (finding a
+//! script's faulty step), [`tell`] (the narrator), [`draw`] (rendering for the page and for files), [`ask`] (the
+//! JSON API), [`class`] (grading students' work) and [`session`] (playground state and user actions). Two more
+//! packages use the library: `src/page`, the playground, and `src/js`, the npm package.
 
 pub mod ask;
 #[doc(hidden)]

@@ -1,4 +1,4 @@
-//! The command `quorate`.
+//! The entry point of the `quorate` command.
 
 #[cfg(feature = "page")]
 const PAGE: Option<&[u8]> = Some(include_bytes!("../../page.tar.gz"));

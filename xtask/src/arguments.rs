@@ -7,7 +7,7 @@ use crate::process::{Failure, Outcome};
 /// The default port of `serve`.
 pub const DEFAULT_PORT: u16 = 8080;
 
-/// The help text, also shown after a wrong argument.
+/// The help text, which is also shown after an invalid argument.
 pub const HELP: &str = "\
 cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change.
                                           The book follows at /book/ once the playground is up
@@ -24,7 +24,7 @@ cargo xtask bench [PART…]                 run the native and browser benchmark
                                           actions stuck large sandbox
 cargo xtask doctor                        list the installed and missing tools, and how to install them";
 
-/// One task with its options.
+/// A `cargo xtask` subcommand with its options.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Task {
     /// Build the page, serve it, and rebuild it when a file changes.
@@ -36,9 +36,9 @@ pub enum Task {
     },
     /// Add the book to the served page; only called by `serve`.
     ServeBook {
-        /// The port of the page.
+        /// The port on which the playground is served.
         port: u16,
-        /// The ID of the process that serves it.
+        /// The process ID of the server.
         server: u32,
     },
     /// Build the page into `dist/`.
@@ -46,11 +46,11 @@ pub enum Task {
         /// Whether to optimise the page.
         effort: Effort,
     },
-    /// Run the checks of a tier, or the named ones.
+    /// Run all quick or full checks, or only the checks named on the command line.
     Test {
         /// Whether the slow checks run too.
         tier: Tier,
-        /// Names from the command line; empty for all of the tier.
+        /// The steps named on the command line, or empty to run every step in the tier.
         steps: Vec<String>,
     },
     /// Build the book into `dist/book/`.
@@ -59,10 +59,11 @@ pub enum Task {
     Npm,
     /// Run the benchmarks.
     Bench {
-        /// Parts and options of the page's benchmark; empty for all benchmarks.
+        /// The benchmark names and options to pass to the playground's browser benchmark. If this is empty, all
+        /// benchmarks run.
         arguments: Vec<String>,
     },
-    /// Finish a build of the page; only called by Trunk.
+    /// Post-process a build of the playground. Only Trunk calls this.
     Finish,
     /// Report which tools are installed and which are missing.
     Doctor,

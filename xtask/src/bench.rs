@@ -1,4 +1,4 @@
-//! The benchmarks.
+//! Runs the benchmarks and checks that they compile.
 
 use std::process::Command;
 
@@ -11,7 +11,7 @@ use crate::process::{Outcome, run};
 use crate::project::Project;
 use crate::wasm_target::TARGET;
 
-/// Runs all benchmarks, or with arguments only those of the page.
+/// Runs all benchmarks, or only the playground's benchmarks if there are arguments.
 pub fn measure(project: &Project, arguments: &[String]) -> Outcome {
     if arguments.is_empty() {
         run(cargo::command(project, "bench").args(["--locked", "--bench", "simulator"]))?;
@@ -32,7 +32,7 @@ pub fn check(project: &Project, tier: Tier) -> Outcome {
     simulator.and(wasm).and(run(separate(project, "check", "peers").arg("--all-targets")))
 }
 
-/// Cargo for a folder of `benches` that is a workspace of its own. It shares the target folder.
+/// Returns a Cargo command for a standalone workspace under `benches`. It shares the main target folder.
 fn separate(project: &Project, task: &str, folder: &str) -> Command {
     let mut cargo = cargo::command(project, task);
     cargo.args(["--locked", "--manifest-path", &format!("benches/{folder}/Cargo.toml")]);

@@ -1,5 +1,5 @@
-//! Builds the book of `docs/book` with mdBook, and checks it. The scripts in `xtask/book` generate its
-//! reference, posters and histories with the command `quorate`.
+//! Builds and checks the book in `docs/book` with mdBook. The scripts in `xtask/book` use the `quorate` CLI to
+//! generate its reference pages, preview images and histories.
 
 use std::env;
 use std::fs;
@@ -22,26 +22,27 @@ const SOURCES: &str = "docs/book";
 
 /// The book in one language.
 struct Edition {
-    /// Its folder in [`SOURCES`].
+    /// The edition's folder inside [`SOURCE_DIR`].
     folder: &'static str,
     tag: &'static str,
     title: &'static str,
-    /// Its folder in the built book.
+    /// The edition's folder inside the built book.
     built: &'static str,
 }
 
-/// English comes first: mdBook empties its folder, which contains the others.
+/// The editions in build order. English comes first because mdBook empties its output folder, which contains the
+/// other editions.
 const EDITIONS: [Edition; 2] = [
     Edition { folder: "en", tag: "en", title: "The Quorate book", built: "" },
     Edition { folder: "zh", tag: "zh-Hans", title: "Quorate 手册", built: "zh" },
 ];
 
-/// Builds the book into `dist/book/`, and before it the page, if there is none.
+/// Builds the book into `dist/book/`, first building the playground if it is missing.
 pub fn build(project: &Project) -> Outcome {
     build_with(project, &command(project, Tier::Quick)?)
 }
 
-/// Replays every run of the book, builds it, and checks its links.
+/// Verifies every scenario in the book, then builds the book and checks its links.
 pub fn test(project: &Project, tier: Tier) -> Outcome {
     let quorate = command(project, tier)?;
     run(Command::new(&quorate).args(["verify", SOURCES]).current_dir(project.path("")))?;
@@ -65,8 +66,8 @@ fn build_with(project: &Project, quorate: &Path) -> Outcome {
     announce(&index)
 }
 
-/// Builds only the book, into `out`. The CLI gets its own target folder, because Cargo's lock on the usual one would hold
-/// up every build of the page.
+/// Builds only the book, into `out`. The CLI uses a separate target folder, because Cargo's lock on the main folder
+/// would block playground builds.
 pub fn build_apart(project: &Project, out: &Path) -> Outcome {
     needs::ensure(project, &BOOK)?;
     let quorate = named_command().unwrap_or_else(|| {
@@ -90,14 +91,15 @@ fn editions(project: &Project, quorate: &Path, out: &Path) -> Outcome {
     Ok(())
 }
 
-/// Tells the page that the book lies beside it. The offline copy and the single file of the page were made
-/// before, so they offer no link to a book that they do not contain.
+/// Enables the playground's links to the book. The offline copy and the single-file version are generated earlier,
+/// so they do not link to a book that they do not contain.
 fn announce(index: &Path) -> Outcome {
     let page = page::read(index)?.replacen("<body>", "<body data-book>", 1);
     fs::write(index, page).map_err(Failure::io("Cannot write index.html"))
 }
 
-/// The command `quorate`: the file that the variable `QUORATE` names, or that of the native tests.
+/// Returns the path of the `quorate` CLI, taken from the `QUORATE` environment variable or built as for the native
+/// tests.
 fn command(project: &Project, tier: Tier) -> Outcome<PathBuf> {
     named_command().unwrap_or_else(|| cargo::program(project, tier, "quorate", "determinism"))
 }

@@ -1,4 +1,4 @@
-//! The tools of the browser tests: Node, the packages of `package.json`, and Chromium.
+//! Runs the browser tests and installs their tools: Node, the packages in `package.json`, and Chromium.
 
 use std::net::TcpListener;
 use std::path::PathBuf;
@@ -14,7 +14,7 @@ use crate::project::Project;
 /// The oldest version of Node that Playwright supports.
 const NODE_OLDEST: u32 = 20;
 
-/// Runs the browser tests, the wasm tests, and wasm-opt when it comes from npm.
+/// Node.js, which runs the browser tests, the wasm tests and the npm build of wasm-opt.
 pub const NODE: Need = Need {
     name: "Node and npm",
     way: "install Node 20 or newer manually, from your system's packages or nodejs.org",
@@ -32,7 +32,8 @@ pub const NODE: Need = Need {
     },
 };
 
-/// QuickJS, CodeMirror and esbuild for the page, and the tools of the tests, in the versions of `package-lock.json`.
+/// The npm packages pinned in `package-lock.json`: QuickJS, CodeMirror and esbuild for the playground, and the test
+/// tools.
 pub const NODE_PACKAGES: Need = Need {
     name: "npm packages",
     way: "npm (a few seconds)",
@@ -49,11 +50,11 @@ pub const NODE_PACKAGES: Need = Need {
     },
 };
 
-/// Debian's Chromium without a user interface. The whole browser builds a window for every test, even if it is
-/// never shown, and that takes longer than most tests.
+/// Debian's headless Chromium package. The full browser creates a window for every test, even if it is never shown,
+/// which takes longer than most tests.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-/// The browser.
+/// Chromium, which runs the browser tests and benchmarks.
 pub const CHROMIUM: Need = Need {
     name: "Chromium",
     way: "apt-get on Debian, otherwise Playwright's download (about 30 s)",
@@ -72,7 +73,7 @@ pub const CHROMIUM: Need = Need {
     },
 };
 
-/// Installs a browser of Debian. Pages are also compared in Chinese, which needs a font.
+/// Installs a Debian browser package, along with the fonts needed to compare pages in Chinese.
 pub fn install(package: &str) -> Outcome {
     debian::install(&[package, "fonts-noto-cjk", "fonts-liberation"])
 }
@@ -82,7 +83,7 @@ pub fn test(project: &Project, tier: Tier) -> Outcome {
     run(tests(project)?.args(selection(tier)))
 }
 
-/// Playwright's options for the tests of a tier. Those of the documentation hosts are a step of their own.
+/// Returns the Playwright arguments that select a tier's tests. The documentation host tests run in a separate step.
 pub fn selection(tier: Tier) -> [&'static str; 2] {
     ["--grep-invert", if tier == Tier::Full { "@hosts" } else { "@full" }]
 }
@@ -128,7 +129,8 @@ fn folder(project: &Project) -> PathBuf {
     project.path("tests/browser")
 }
 
-/// An installed Chromium: from `CHROMIUM`, on `PATH`, at its usual place, or Playwright's own.
+/// Finds Chromium by checking the `CHROMIUM` environment variable, `PATH`, the standard install locations and
+/// Playwright's download.
 fn chromium(project: &Project) -> Option<PathBuf> {
     let programs = [HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
     let usual = [

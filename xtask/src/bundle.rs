@@ -1,4 +1,4 @@
-//! Bundles the interpreter and the editor of scripted nodes: see `xtask/bundle.mjs`.
+//! Bundles the JavaScript interpreter and the code editor for scripted nodes. See `xtask/bundle.mjs`.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,7 +8,8 @@ use crate::needs;
 use crate::process::{Outcome, run};
 use crate::project::Project;
 
-/// Adds the bundles to a built page. All else in the page works without them, and so without Node.
+/// Adds the bundles to a built playground. This is skipped if Node is missing, because everything else works
+/// without them.
 pub fn for_page(project: &Project, folder: &Path) -> Outcome {
     if (NODE.found)(project).is_none() {
         println!("Node 20 or newer is missing, so this page cannot edit or run nodes written in JavaScript.");

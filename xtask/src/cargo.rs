@@ -1,5 +1,5 @@
-//! The checks that Cargo runs. Most of their time goes into compiling the core, which happens once for each
-//! profile, target and set of features: the quick tier asks for as few of those as it can.
+//! The checks that run through Cargo. Most of their time is spent compiling the core once per combination of
+//! profile, target and features, so the quick tier uses as few combinations as possible.
 
 use std::env;
 use std::path::PathBuf;
@@ -32,7 +32,7 @@ pub const FMT_AND_CLIPPY: Need = Need {
     },
 };
 
-/// Builds TiKV's crate, which brings one along for most systems.
+/// The Protocol Buffers compiler, needed to build TiKV's crate. That crate bundles it for most platforms.
 pub const PROTOC: Need = Need {
     name: "protoc",
     way: "install manually",
@@ -48,24 +48,25 @@ pub const PROTOC: Need = Need {
 const CORE: &[&str] = &["-p", "quorate-lab", "-p", "quorate-protocols", "-p", "quorate", "-p", "xtask"];
 const WITHOUT_TIKV: &[&str] = &["--workspace", "--exclude", "tikv-raft", "--exclude", "guests"];
 
-/// Ignored, as it reads third-party histories from the folder that `QUORATE_ORACLES` names.
+/// A test that is ignored by default because it reads third-party histories from the folder in `QUORATE_ORACLES`.
 const HISTORIES_TEST: &str = "linearizability::oracle::verdicts_are_those_of_the_authors";
-/// Ignored, as it writes a page instead of checking one.
+/// A test that is ignored because it generates a page instead of checking anything.
 const GENERATOR: &str = "protocols::published::the_page";
-/// Ignored on other systems than Linux.
+/// A test that is ignored on every platform except Linux.
 const LINUX_TEST: &str = "released::command::output_that_cannot_be_written_has_exit_code_3";
 
-/// The sizes of the searches in the full tier, unless the variables are set.
+/// The environment variables, with their default values, that set how many random cases the tests try in
+/// `cargo xtask test --full`.
 const FULL_SIZES: [(&str, &str); 2] = [("QUORATE_CONDITIONS", "1000"), ("QUORATE_SCHEDULES", "2000")];
 
-/// Cargo, with a subcommand, at the root of the repository.
+/// Returns a command that runs a Cargo subcommand in the repository root.
 pub fn command(project: &Project, task: &str) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.arg(task).current_dir(project.path(""));
     cargo
 }
 
-/// All packages that this tier can build on this machine.
+/// Returns the Cargo arguments that select every package that this tier can build on this machine.
 fn workspace(project: &Project, tier: Tier) -> &'static [&'static str] {
     if tier == Tier::Full && (PROTOC.found)(project).is_some() { &["--workspace"] } else { WITHOUT_TIKV }
 }
@@ -79,7 +80,8 @@ pub fn fmt(project: &Project, _: Tier) -> Outcome {
 pub fn clippy(project: &Project, tier: Tier) -> Outcome {
     clippy_native(project, tier)?;
     let wasm = |packages: &[&str]| clippy_on(project, &[&["--target", TARGET], packages].concat());
-    // The page has two variants: parts, as published, and a single file, as the kit and Trunk alone build it.
+    // The playground has two variants: the published split build, and the single wasm file that the kit or plain
+    // Trunk builds.
     wasm(&["-p", "quorate-page", "-p", "quorate-js", "--features", "quorate-page/split"])?;
     if tier == Tier::Full { wasm(&["-p", "quorate-page", "-p", "quorate-kit"]) } else { Ok(()) }
 }
@@ -107,7 +109,7 @@ fn native_tests(project: &Project, tier: Tier) -> Command {
     test
 }
 
-/// Runs the native tests, and then those of the ignored ones that are due.
+/// Runs the native tests, followed by the ignored tests that apply to this tier and machine.
 pub fn native(project: &Project, tier: Tier) -> Outcome {
     let oracles = env::var_os("QUORATE_ORACLES").filter(|folder| !folder.is_empty());
     let has_histories =
@@ -133,15 +135,15 @@ pub fn native(project: &Project, tier: Tier) -> Outcome {
     run(ordinary.arg("--no-fail-fast").envs(sizes())).and(run(ignored.envs(sizes())))
 }
 
-/// A program of the workspace, as the native tests build it. Cargo builds it for any integration test of its package;
-/// `cargo build` would choose other features, and compile everything again.
+/// Builds a workspace binary by building one of its package's integration tests, and returns its path.
+/// `cargo build` would select different features from the native tests and recompile everything.
 pub fn program(project: &Project, tier: Tier, name: &str, test: &str) -> Outcome<PathBuf> {
     run(native_tests(project, tier).args(["--no-run", "--test", test]))?;
     let xtask = env::current_exe().map_err(Failure::io("Cannot find Cargo's target folder"))?;
     Ok(xtask.with_file_name(format!("{name}{}", env::consts::EXE_SUFFIX)))
 }
 
-/// Builds the page of `tests/guests` into `target/guests/`.
+/// Builds the playground for the third-party protocols in `tests/guests` into `target/guests/`.
 pub fn guests(project: &Project, _: Tier) -> Outcome {
     let mut build = Command::new(program(project, Tier::Full, "guests", "command")?);
     build.args(["build", "--profile", "dev", "--out"]).arg(project.path("target/guests"));

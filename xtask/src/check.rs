@@ -1,4 +1,4 @@
-//! `cargo xtask test`: its steps, those that fail fastest first, and its summary.
+//! Implements `cargo xtask test`, which runs the steps that fail fastest first and then prints a summary.
 
 use std::env;
 use std::time::{Duration, Instant};
@@ -15,19 +15,19 @@ use crate::tools::{MDBOOK, TRUNK, WASM_BINDGEN, WASM_OPT};
 use crate::wasm_target::WASM_TARGET;
 use crate::{bench, book, npm};
 
-/// How much is checked.
+/// The set of checks to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tier {
-    /// What people run before every change. It stops at the first failure.
+    /// The checks to run for every change. Stops at the first failure.
     Quick,
-    /// Everything, on the optimised page. It goes on after a failure.
+    /// All checks, using the optimised playground. Continues after a failure.
     Full,
 }
 
 struct Step {
     name: &'static str,
     what: &'static str,
-    /// The first tier that runs this step without being asked for it.
+    /// Whether this check runs in the quick test suite or only with `--full`.
     tier: Tier,
     needs: &'static [&'static Need],
     run: fn(&Project, Tier) -> Outcome,
@@ -140,7 +140,8 @@ const STEPS: &[Step] = &[
 ];
 
 impl Step {
-    /// The steps that build what this one opens in a browser.
+    /// Returns the names of the build steps whose output this check needs, such as the playground for the browser
+    /// tests.
     fn inputs(&self, tier: Tier) -> &'static [&'static str] {
         const ALL: &[&str] = &[PAGE, "book", "guests", "npm"];
         match (self.name, tier) {
@@ -157,7 +158,7 @@ impl Step {
 enum Verdict {
     Passed,
     Failed(Failure),
-    /// It could not run, for this reason.
+    /// The step could not run, for the given reason.
     Skipped(Failure),
 }
 
@@ -167,13 +168,13 @@ struct Report {
     verdict: Verdict,
 }
 
-/// Runs the named steps, or all of the tier.
+/// Runs the named steps, or every step in the tier if `names` is empty.
 pub fn test(project: &Project, tier: Tier, names: &[String]) -> Outcome {
     let start = Instant::now();
     let mut steps = Vec::new();
     for step in chosen(tier, names)? {
         match needs::ensure(project, step.needs) {
-            // Only what the full tier adds may be left out.
+            // Only steps that are exclusive to the full tier may be skipped because of missing tools.
             Err(failure) if tier == Tier::Quick || step.tier == Tier::Quick => return Err(failure),
             tools => steps.push((step, tools)),
         }
@@ -182,7 +183,7 @@ pub fn test(project: &Project, tier: Tier, names: &[String]) -> Outcome {
         needs::ensure(project, &[&WASM_OPT])?;
     }
     let installing = start.elapsed();
-    // A build leaves a core idle for long stretches, so the page is built in parallel with the steps before it.
+    // Builds often leave a core idle, so build the playground in parallel with the earlier steps.
     let early = steps.iter().skip(1).any(|(step, _)| step.name == PAGE);
     let build: &[&str] = if tier == Tier::Full { &["build"] } else { &["build", "--quick"] };
     let mut page = early.then(|| Beside::start(build, project.tools("page.log"))).transpose()?;
@@ -236,7 +237,7 @@ impl Report {
     }
 }
 
-/// The last line of a run. On GitHub, which has to run everything, a skipped step is a failure.
+/// Returns the final line of the summary. On GitHub, every step must run, so a skipped step counts as a failure.
 fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -> Outcome<String> {
     let names = |which: &dyn Fn(&Report) -> bool| {
         reports.iter().filter(|report| which(report)).map(|report| report.name).collect::<Vec<_>>().join(" ")
@@ -255,7 +256,8 @@ fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -
     }
 }
 
-/// The steps with these names, or else those of the tier, with their inputs, in the order of [`STEPS`].
+/// Returns the named steps, or all steps in the tier if `names` is empty, plus their prerequisites, in the order of
+/// [`STEPS`].
 fn chosen(tier: Tier, names: &[String]) -> Outcome<Vec<&'static Step>> {
     if let Some(name) = names.iter().find(|name| STEPS.iter().all(|step| step.name != *name)) {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();

@@ -1,4 +1,4 @@
-//! Debian's packages: installing them, and looking into newer suites without installing.
+//! Installs Debian packages, and downloads packages from newer suites without installing them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ pub fn can_install() -> bool {
     machine::is_debian() && machine::is_root() && !machine::on_path("apt-get").is_empty()
 }
 
-/// Installs packages of this machine's own suite.
+/// Installs packages from this machine's Debian release.
 pub fn install(packages: &[&str]) -> Outcome {
     if run(Command::new("apt-get").arg("update")).is_err() {
         println!("Continuing with the existing package lists.");
@@ -22,8 +22,8 @@ pub fn install(packages: &[&str]) -> Outcome {
     run(apt.args(["install", "--yes", "--no-install-recommends"]).args(packages))
 }
 
-/// A separate apt configuration with other suites of the machine's package source, so that a package can be
-/// downloaded without changing the machine's settings.
+/// A private apt configuration for other Debian suites on the machine's mirror. It allows downloading packages
+/// without changing the system's settings.
 pub struct Suites {
     folder: PathBuf,
 }
@@ -79,12 +79,12 @@ impl Suites {
     }
 }
 
-/// The machine's first package source, rewritten for other suites: file name and text.
+/// Rewrites the machine's first apt source to use `suites`, and returns the file name and contents.
 fn sources(suites: &str) -> Option<(&'static str, String)> {
     let parts = fs::read_dir("/etc/apt/sources.list.d").ok().into_iter().flatten();
     let mut paths: Vec<_> = parts.flatten().map(|part| part.path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "sources"));
-    // There may be files of other vendors.
+    // Prefer Debian's own file to those from other vendors.
     paths.sort_by_key(|path| (!path.ends_with("debian.sources"), path.clone()));
     let stanza = paths.iter().find_map(|path| {
         let text = fs::read_to_string(path).ok()?;
@@ -99,7 +99,7 @@ fn sources(suites: &str) -> Option<(&'static str, String)> {
     }
 }
 
-/// The first stanza of a deb822 file that names a package source, with other suites.
+/// Returns the first package source stanza in a deb822 file, with its suites replaced.
 fn stanza_with(text: &str, suites: &str) -> Option<String> {
     let text: Vec<_> = text.lines().filter(|line| !line.starts_with('#')).collect();
     let mut stanzas = text.split(|line| line.trim().is_empty());
@@ -110,7 +110,7 @@ fn stanza_with(text: &str, suites: &str) -> Option<String> {
     Some(lines.collect())
 }
 
-/// The first `deb` line of an old-style list, once for each of the other suites.
+/// Repeats the first `deb` line of a legacy `sources.list` once for each of `suites`.
 fn lines_with(text: &str, suites: &str) -> Option<String> {
     let line = text.lines().find(|line| line.starts_with("deb "))?;
     let options_end = line.find(']').map_or("deb ".len(), |end| end + 1);
@@ -121,7 +121,7 @@ fn lines_with(text: &str, suites: &str) -> Option<String> {
     Some(lines.collect())
 }
 
-/// The second column of what `apt-cache madison` prints.
+/// Extracts the version column from the output of `apt-cache madison`.
 fn versions(table: &str) -> Vec<String> {
     let rows = table.lines().filter_map(|row| row.split('|').nth(1));
     rows.map(|version| version.trim().to_owned()).collect()

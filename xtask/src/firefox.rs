@@ -1,4 +1,4 @@
-//! The browser tests in Firefox. `tests/browser/firefox.config.mjs` chooses them.
+//! Runs the browser tests that `tests/browser/firefox.config.mjs` selects in Firefox.
 
 use std::env;
 use std::path::PathBuf;
@@ -9,7 +9,7 @@ use crate::process::{Failure, Outcome, run};
 use crate::project::Project;
 use crate::{browser, debian, machine};
 
-/// An ordinary Firefox, not the patched one of Playwright.
+/// Stock Firefox, rather than Playwright's patched build.
 pub const FIREFOX: Need = Need {
     name: "Firefox",
     way: "apt-get on Debian (about 20 s), otherwise install manually",
@@ -24,7 +24,7 @@ pub fn test(project: &Project, tier: Tier) -> Outcome {
     run(tests.args(["--config", "firefox.config.mjs"]).args(browser::selection(tier)))
 }
 
-/// Whether Firefox is to run every test that it can, and not only the core set.
+/// Returns whether to run every supported test in Firefox instead of only the core set.
 pub fn runs_all() -> bool {
     env::var_os("QUORATE_FIREFOX").is_some_and(|set| set == "all")
 }

@@ -1,5 +1,5 @@
-//! The documentation hosts: each example for one is built by its own tool, and opened in Chromium.
-//! The wheel, which brings Quorate into MkDocs, Sphinx and Jupyter, is checked here too, and so are installs from git.
+//! Tests the documentation tools (hosts) that can embed Quorate. Each example is built with its tool and opened in
+//! Chromium. This module also checks installs from git, and the Python wheel for MkDocs, Sphinx and Jupyter.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,7 +19,7 @@ const REQUIREMENTS: [&str; 4] = [
 ];
 /// The Python code that is linted and type-checked.
 const PYTHON_CODE: [&str; 3] = ["examples/maelstrom", "src/python", "tests/browser/specs/packages/wheel"];
-/// Written into `.tools/` once all [`REQUIREMENTS`] are installed.
+/// A marker file that is written to `.tools/` once all [`REQUIREMENTS`] are installed.
 const INSTALLED: &str = "python/installed";
 const PYTHON_OF_CONDA: &str = "3.12";
 
@@ -64,7 +64,7 @@ fn programs(project: &Project) -> PathBuf {
     project.tools("python").join(if cfg!(windows) { "Scripts" } else { "bin" })
 }
 
-/// A Python that can make a virtual environment. Debian's cannot without a further package.
+/// Finds or installs a Python that can create a virtual environment. Debian's Python needs an extra package for that.
 fn python(project: &Project) -> Outcome<PathBuf> {
     let can = |python: &PathBuf| output(Command::new(python).args(["-c", "import ensurepip"])).is_some();
     if let Some(installed) = ["python3", "python"].into_iter().flat_map(machine::on_path).find(can) {

@@ -1,4 +1,4 @@
-//! Properties of this machine.
+//! Inspects the host system and finds installed programs.
 
 use std::env;
 use std::ffi::OsString;
@@ -9,10 +9,10 @@ use std::time::SystemTime;
 
 use crate::process::output;
 
-/// `npm`, as this system starts it.
+/// The name of the npm executable on this platform.
 pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// The file that runs `program`, if it is in `folder`.
+/// Returns the executable for `program` in `folder`, if it exists.
 pub fn program_in(folder: &Path, program: &str) -> Option<PathBuf> {
     let endings: &[&str] = if cfg!(windows) { &["exe", "cmd", "bat"] } else { &[""] };
     endings.iter().map(|ending| folder.join(program).with_extension(ending)).find(|path| path.is_file())
@@ -24,14 +24,14 @@ pub fn on_path(program: &str) -> Vec<PathBuf> {
     env::split_paths(&path).filter_map(|folder| program_in(&folder, program)).collect()
 }
 
-/// A program that is named in a variable, is on `PATH` under one of these names, or is at a usual place.
+/// Finds a program by checking the environment variable `variable`, then `names` on `PATH`, and then `standard_paths`.
 pub fn installed(variable: &str, names: &[&str], usual: &[&str]) -> Option<PathBuf> {
     let named = env::var_os(variable).map(PathBuf::from);
     let on_path = names.iter().copied().flat_map(on_path);
     named.into_iter().chain(on_path).chain(usual.iter().map(PathBuf::from)).find(|path| path.is_file())
 }
 
-/// `PATH` with these folders in front.
+/// Returns the value of `PATH` with `folders` prepended.
 pub fn path_with(folders: impl IntoIterator<Item = PathBuf>) -> OsString {
     let path = env::var_os("PATH").unwrap_or_default();
     env::join_paths(folders.into_iter().chain(env::split_paths(&path))).unwrap_or(path)
@@ -42,7 +42,7 @@ pub fn modified(path: &Path) -> Option<SystemTime> {
     fs::metadata(path).and_then(|data| data.modified()).ok()
 }
 
-/// Whether packages may be installed on this system.
+/// Returns whether this process runs as root and can therefore install packages.
 pub fn is_root() -> bool {
     output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
@@ -53,7 +53,7 @@ pub fn is_debian() -> bool {
     release.lines().any(|line| line == "ID=debian")
 }
 
-/// The first part of a version such as `v20.11.1`.
+/// Parses the major version from a string such as `v20.11.1`.
 pub fn major(version: &str) -> Option<u32> {
     let digits = version.trim().trim_start_matches('v');
     digits.split('.').next()?.parse().ok()

@@ -1,7 +1,6 @@
-//! Quorate's tasks, run as `cargo xtask TASK`.
+//! Build and test automation for Quorate, run as `cargo xtask TASK`.
 //!
-//! Every task first installs the tools that it lacks (see [`needs`]) into the ignored folder `.tools/`, and
-//! says so.
+//! Every task first reports any missing tools (see [`needs`]) and installs them into the git-ignored `.tools/` folder.
 
 mod arguments;
 mod bench;

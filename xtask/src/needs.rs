@@ -1,4 +1,4 @@
-//! The tools that tasks need, with how to find and install each.
+//! Detects and installs the tools that tasks require.
 
 use std::time::Instant;
 
@@ -8,17 +8,17 @@ use crate::{browser, cargo, firefox, hosts, tools, wasm_target};
 
 /// A program or library that a task needs.
 pub struct Need {
-    /// The name in messages.
+    /// The tool's display name.
     pub name: &'static str,
-    /// How it is installed, and how long that usually takes.
+    /// A description of how the tool is installed and how long that usually takes.
     pub way: &'static str,
-    /// Returns its place and version if it is installed. Must be fast, as every task calls it.
+    /// Returns the tool's location and version if it is installed. This must be fast, because every task calls it.
     pub found: fn(&Project) -> Option<String>,
-    /// Installs it, or says in a sentence what a person has to do.
+    /// Installs the tool, or returns an error with instructions for installing it manually.
     pub get: fn(&Project) -> Outcome,
 }
 
-/// All tools, each after those that it depends on.
+/// All tools, in dependency order.
 const ALL: [&Need; 12] = [
     &wasm_target::WASM_TARGET,
     &tools::WASM_BINDGEN,
@@ -34,7 +34,7 @@ const ALL: [&Need; 12] = [
     &hosts::PYTHON_PACKAGES,
 ];
 
-/// Installs those of `needs` that are missing.
+/// Installs any of the given tools that are missing.
 pub fn ensure(project: &Project, needs: &[&Need]) -> Outcome {
     // Another task may be using the build folder, so it is left alone unless there is something to install.
     if needs.iter().all(|need| (need.found)(project).is_some()) {
@@ -66,7 +66,7 @@ fn get_if_missing(project: &Project, need: &Need) -> Outcome {
     }
 }
 
-/// Prints which tools are installed, and how the missing ones would be.
+/// Prints which tools are installed and how to install the missing ones.
 pub fn doctor(project: &Project) {
     let mut missing = 0;
     for need in ALL {

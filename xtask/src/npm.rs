@@ -38,7 +38,7 @@ pub fn build(project: &Project) -> Outcome {
     let mut cargo = Command::new("cargo");
     cargo.args(["rustc", "--locked", "--profile", "web", "--package", "quorate-js", "--target", TARGET]);
     cargo.arg("--target-dir").arg(&target).current_dir(project.path(""));
-    // The splitter needs the relocations to see which function uses which.
+    // The wasm splitter needs the relocations to build the call graph.
     run(cargo.args(["--crate-type", "cdylib", "--", "-C", "link-arg=--emit-relocs"]))?;
 
     let package = target.join("npm");
@@ -73,7 +73,7 @@ pub fn build(project: &Project) -> Outcome {
     Ok(())
 }
 
-/// Makes the splitter's loader read its files like `read.js`, as Node's own `fetch` cannot read files.
+/// Patches the splitter's loader to load files through `read.js`, because Node's `fetch` cannot read local files.
 fn read_as_the_rest(core: &Path) -> Outcome {
     for file in files(&core.join("snippets")) {
         if file.ends_with("needed.txt") {

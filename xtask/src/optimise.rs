@@ -13,8 +13,9 @@ use crate::process::{Failure, Outcome, run};
 use crate::project::Project;
 use crate::tools;
 
-/// `-O3` optimises for speed, `-Oz` for size. In the order of their names, similar functions stand together, where gzip
-/// finds them; inlined into their only caller, they would not. The features are those that the compiler enables.
+/// The arguments for wasm-opt. `-O3` optimises for speed, whereas `-Oz` would optimise for size. Sorting functions
+/// by name puts similar functions together, which helps gzip, so inlining into a sole caller is limited. The
+/// enabled features match the compiler's.
 const ARGUMENTS: [&str; 13] = [
     "-O3",
     "--one-caller-inline-max-function-size=30",
@@ -32,8 +33,8 @@ const ARGUMENTS: [&str; 13] = [
     "--enable-multivalue",
 ];
 
-/// Optimises every wasm file below `folder` in place. `kept` names the cache folder; each kind of build has
-/// its own.
+/// Optimises every wasm file under `folder` in place. `cache` names the cache folder, which differs for each kind
+/// of build.
 pub fn all(project: &Project, folder: &Path, kept: &str) -> Outcome {
     let Some(program) = tools::wasm_opt(project) else {
         println!("wasm-opt is missing, so the wasm is larger and slower than with `cargo xtask build`.");

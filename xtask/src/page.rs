@@ -1,4 +1,4 @@
-//! Building the page with Trunk.
+//! Builds the playground with Trunk.
 
 use std::collections::BTreeSet;
 use std::env;
@@ -16,7 +16,7 @@ use crate::serve;
 use crate::tools::{self, TRUNK, WASM_BINDGEN, WASM_OPT};
 use crate::wasm_target::WASM_TARGET;
 
-/// Written by our `wasm-bindgen` beside the parts: the files that each part needs.
+/// The manifest that lists the files that each wasm part needs. Our `wasm-bindgen` writes it next to the parts.
 const NEEDED: &str = "needed.txt";
 
 /// The tools for building the published page.
@@ -27,9 +27,9 @@ const QUICK: [&Need; 3] = [&WASM_TARGET, &WASM_BINDGEN, &TRUNK];
 /// Whether the page is optimised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effort {
-    /// For development and the quick tests: fast to build.
+    /// A fast, unoptimised build for development and the quick tests.
     Quick,
-    /// For publishing, the full tests and measurements: small and fast.
+    /// An optimised build for publishing, the full tests and benchmarks.
     Full,
 }
 
@@ -39,7 +39,7 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     run(&mut trunk(project, "build", effort)?)?;
     run(Command::new("node").args(["xtask/publish.mjs", "dist"]).current_dir(project.path("")))?;
     if effort == Effort::Quick {
-        // By this file, `quorate site` knows that the page is not one to publish.
+        // This file tells `quorate site` that the build should not be published.
         let notice = "This build is not optimised. Use `cargo xtask build` for a build to publish.\n";
         fs::write(project.path("dist/quick.txt"), notice).map_err(Failure::io("Cannot write to dist/"))?;
     }
@@ -54,7 +54,7 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     Ok(())
 }
 
-/// Finishes a build of the page before Trunk moves it to its folder. Called by Trunk.
+/// Post-processes a playground build in Trunk's staging folder. Trunk calls this as a hook.
 pub fn finish(project: &Project) -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let staging = staging.ok_or_else(|| {
@@ -68,8 +68,8 @@ pub fn finish(project: &Project) -> Outcome {
     serve::finish(&staging)
 }
 
-/// Lets the browser preload the parts that Trunk.toml names as `<!-- parts: NAME… -->`, together with the
-/// main file.
+/// Adds preload links for the wasm parts that Trunk.toml lists in `<!-- parts: NAME… -->`, so that they download
+/// together with the main file.
 fn preload_parts(staging: &Path) -> Outcome {
     let Some(list) = files(&staging.join("snippets")).into_iter().find(|path| path.ends_with(NEEDED)) else {
         return Ok(());
@@ -88,8 +88,8 @@ fn preload_parts(staging: &Path) -> Outcome {
     fs::write(&index, [before, &links, after].concat()).map_err(Failure::io("Cannot write index.html"))
 }
 
-/// The links for the parts that these split points need. `needed` has a line for each split point:
-/// `raft: chunk_0 raft`.
+/// Returns the `<link>` tags that preload the files for the given split points. `manifest` has one line per split
+/// point, such as `raft: chunk_0 raft`.
 fn links(folder: &str, points: &str, needed: &str) -> Outcome<String> {
     let mut files = BTreeSet::new();
     for point in points.split_whitespace() {
@@ -104,7 +104,7 @@ fn links(folder: &str, points: &str, needed: &str) -> Outcome<String> {
     Ok(std::iter::once(loader).chain(parts).collect())
 }
 
-/// The text of a file.
+/// Reads a file into a string.
 pub fn read(path: &Path) -> Outcome<String> {
     fs::read_to_string(path).map_err(Failure::io(format!("Cannot read {}", path.display())))
 }
@@ -122,7 +122,7 @@ fn fetch_crates(project: &Project) -> Outcome {
     }
 }
 
-/// The Trunk command for a task, with all its tools installed.
+/// Installs any missing build tools, and returns the Trunk command for a task.
 pub fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> {
     needs::ensure(project, if effort == Effort::Full { &OPTIMISED } else { &QUICK })?;
     fetch_crates(project)?;
@@ -130,7 +130,7 @@ pub fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> 
     let mut trunk = Command::new(program);
     trunk.current_dir(project.path("")).env("PATH", tools::path(project));
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true");
-    // Offline, Trunk cannot replace our wasm-bindgen by a downloaded one, which does not split.
+    // Offline mode stops Trunk from replacing our wasm-bindgen with a downloaded version that cannot split the wasm.
     trunk.args([task, "--offline=true", "--locked=true", "--features", "split"]);
     trunk.arg(format!("--release={}", effort == Effort::Full));
     Ok(trunk)
@@ -149,7 +149,7 @@ pub fn list(folder: &Path) {
     println!("{}", rows.join("\n"));
 }
 
-/// All files below `folder`.
+/// Returns all files under `folder`, recursively.
 pub fn files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
     entries.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()

@@ -8,20 +8,20 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-/// Why a task cannot go on: a sentence for the person at the terminal.
+/// An error that stops a task, with a message for the user.
 #[derive(Debug)]
 pub struct Failure(String);
 
-/// The result of a part of a task.
+/// The result of a task or one of its steps.
 pub type Outcome<T = ()> = Result<T, Failure>;
 
 impl Failure {
-    /// A failure with this message.
+    /// Creates an error with the given message.
     pub fn new(message: impl Into<String>) -> Self {
         Self(message.into())
     }
 
-    /// For `map_err` on file operations: `what` is the sentence's start, such as "Cannot read X".
+    /// Returns a `map_err` closure that prefixes an I/O error with `context`, such as "Cannot read X".
     pub fn io(what: impl fmt::Display) -> impl FnOnce(io::Error) -> Self {
         move |error| Self(format!("{what}: {error}."))
     }
@@ -33,7 +33,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// Prints the command and runs it to its end. Fails if the command does.
+/// Prints a command and runs it to completion. Returns an error if it fails.
 pub fn run(command: &mut Command) -> Outcome {
     let line = line(command);
     println!("$ {line}");
@@ -44,15 +44,15 @@ pub fn run(command: &mut Command) -> Outcome {
     }
 }
 
-/// Another task of this program that runs in parallel.
+/// Another xtask subcommand running in a background process.
 pub struct Beside {
     task: Child,
-    /// Its output, which is printed when the task ends.
+    /// The file that captures the task's output, which is printed when the task ends.
     log: PathBuf,
 }
 
 impl Beside {
-    /// Starts the task. It runs to its end even if `end` is never called.
+    /// Starts the task. It runs to completion even if `wait` is never called.
     pub fn start(arguments: &[&str], log: PathBuf) -> Outcome<Self> {
         let start = || {
             let file = File::create(&log)?;
@@ -84,7 +84,7 @@ pub fn output(command: &mut Command) -> Option<String> {
     output.status.success().then_some(text)
 }
 
-/// The command as it would be typed, with the environment variables set for it except `PATH`.
+/// Formats a command as a shell line, including its environment variables except `PATH`.
 pub fn line(command: &Command) -> String {
     let variables = command.get_envs().filter_map(|(name, value)| {
         let value = value?.to_string_lossy();
@@ -100,7 +100,7 @@ fn quoted(word: &str) -> String {
     if word.is_empty() || word.contains([' ', '"', '$', '*']) { format!("'{word}'") } else { word.to_owned() }
 }
 
-/// A duration as people say it: `0.4 s`, `12 s`, `3 min 08 s`.
+/// Formats a duration, such as `0.4 s`, `12 s` or `3 min 08 s`.
 pub fn spoken(duration: Duration) -> String {
     let seconds = duration.as_secs();
     if seconds >= 60 {

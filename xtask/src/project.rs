@@ -31,7 +31,7 @@ impl Project {
         self.root.join(".tools").join(inside)
     }
 
-    /// A path relative to the root if it is below it, as that is shorter.
+    /// Formats a path for display, relative to the repository root if it is inside the repository.
     pub fn shown(&self, path: &Path) -> String {
         let path = path.strip_prefix(&self.root).unwrap_or(path);
         path.display().to_string().replace(MAIN_SEPARATOR, "/")

@@ -21,7 +21,8 @@ use crate::project::Project;
 const BOOK_VARIABLE: &str = "QUORATE_SERVED_BOOK";
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Shows the page's links to the book as soon as `book.txt` says that it is ready, without a reload.
+/// A script that reveals the playground's links to the book, without a reload, once `book.txt` reports that the
+/// book is ready.
 const BOOK_SCRIPT: &str = r#"<script type="module">
 while (top === self) {
   const state = await fetch("book.txt", { cache: "no-store" }).then((reply) => reply.text(), () => "");
@@ -31,11 +32,11 @@ while (top === self) {
 }
 </script>"#;
 
-/// Builds the page, serves it, and goes on until interrupted.
+/// Builds the playground and serves it until interrupted.
 pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
     check_port_is_free(port)?;
     let mut trunk = page::trunk(project, "serve", Effort::Quick)?;
-    // Not `dist/`: the served page reloads itself, which a published one must not.
+    // Do not use `dist/`, because this build has live reloading and must not be published.
     let folder = project.tools("serve");
     fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/serve"))?;
     trunk.args(["--address", "127.0.0.1", "--port", &port.to_string()]);
@@ -55,7 +56,7 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
     go_on_as(trunk)
 }
 
-/// Removes the book of an earlier call, and starts the process that runs [`add_book`].
+/// Removes any previously built book, and starts the process that runs [`add_book`].
 fn start_book(project: &Project, port: u16) -> io::Result<()> {
     if project.tools("book").exists() {
         fs::remove_dir_all(project.tools("book"))?;
@@ -67,7 +68,8 @@ fn start_book(project: &Project, port: u16) -> io::Result<()> {
     task.spawn().map(drop)
 }
 
-/// Waits until the process `server` serves the page, and then builds the book and puts it beside the page.
+/// Waits until the process `server_pid` is serving the playground, then builds the book and copies it into the
+/// served folder.
 pub fn add_book(project: &Project, port: u16, server: u32) -> Outcome {
     stop_with(server);
     // Trunk starts to listen after its first build.
@@ -87,7 +89,7 @@ pub fn add_book(project: &Project, port: u16, server: u32) -> Outcome {
     Ok(())
 }
 
-/// Stops the process group that this process leads when its parent ends, however that happens.
+/// Terminates this process's group when its parent exits for any reason.
 #[cfg(unix)]
 fn stop_with(parent: u32) {
     thread::spawn(move || {
@@ -99,7 +101,7 @@ fn stop_with(parent: u32) {
     });
 }
 
-/// On Windows, Ctrl-C already reaches every process of the console.
+/// Does nothing, because on Windows Ctrl-C already stops every process attached to the console.
 #[cfg(not(unix))]
 fn stop_with(_parent: u32) {}
 

@@ -1,4 +1,4 @@
-//! The programs that turn Rust into a page: wasm-bindgen, Trunk and wasm-opt; and mdBook for the book.
+//! Finds and installs the build tools: wasm-bindgen, Trunk and wasm-opt for the playground, and mdBook for the book.
 //!
 //! A suitable version on `PATH` is used; otherwise the program is installed into `.tools/`.
 
@@ -14,7 +14,7 @@ use crate::needs::Need;
 use crate::process::{Failure, Outcome, output, run};
 use crate::project::Project;
 
-/// Newer versions need a newer compiler than `rust-version` in Cargo.toml.
+/// The pinned Trunk version. Newer versions need a newer compiler than `rust-version` in Cargo.toml.
 const TRUNK_VERSION: &str = "0.21.14";
 /// The release archives of [`TRUNK_VERSION`] and their SHA-256 checksums, from `manifests/trunk.json` in
 /// taiki-e/install-action. The Linux builds use musl, so they do not depend on the version of glibc.
@@ -37,7 +37,7 @@ const BINARYEN_OF_NPM: &str = "132.0.0";
 /// The oldest wasm-opt that supports every feature that the compiler enables.
 const WASM_OPT_OLDEST: u32 = 121;
 
-/// Generates the JavaScript that loads the wasm, and splits the wasm. It is a program of this repository.
+/// This repository's own wasm-bindgen, which generates the JavaScript loader and splits the wasm into parts.
 pub const WASM_BINDGEN: Need = Need {
     name: "wasm-bindgen",
     way: "built from xtask/wasm-bindgen (about 1 minute on 2 cores)",
@@ -55,7 +55,7 @@ pub const WASM_BINDGEN: Need = Need {
     },
 };
 
-/// Builds and serves the page.
+/// Trunk, which builds and serves the playground.
 pub const TRUNK: Need = Need {
     name: "trunk",
     way: "the official binary or conda-forge's, or built from crates.io (about 3 minutes on 2 cores)",
@@ -77,7 +77,7 @@ pub const TRUNK: Need = Need {
     },
 };
 
-/// Makes the wasm smaller and faster.
+/// wasm-opt, which makes the wasm smaller and faster.
 pub const WASM_OPT: Need = Need {
     name: "wasm-opt",
     way: "conda-forge's binaryen package (about 1 s), otherwise the npm package (which runs much slower)",
@@ -97,7 +97,7 @@ pub const WASM_OPT: Need = Need {
     },
 };
 
-/// Builds the book.
+/// mdBook, which builds the book.
 pub const MDBOOK: Need = Need {
     name: "mdbook",
     way: "built from crates.io, without its server and search (about 1 minute on 2 cores)",
@@ -105,12 +105,12 @@ pub const MDBOOK: Need = Need {
     get: |project| from_crates(project, "mdbook", MDBOOK_VERSION),
 };
 
-/// mdBook in the pinned version, if it is installed.
+/// Returns the path of the pinned mdBook version, if it is installed.
 pub fn mdbook(project: &Project) -> Option<PathBuf> {
     candidates(project, "mdbook").find(|path| version(path) == Some(format!("v{MDBOOK_VERSION}")))
 }
 
-/// Trunk in the pinned version, if it is installed.
+/// Returns the path of the pinned Trunk version, if it is installed.
 pub fn trunk(project: &Project) -> Option<PathBuf> {
     candidates(project, "trunk").find(|path| version(path).as_deref() == Some(TRUNK_VERSION))
 }
@@ -120,7 +120,7 @@ fn bindgen(project: &Project) -> PathBuf {
     project.path("xtask/wasm-bindgen")
 }
 
-/// wasm-opt in a version that supports the compiler's output, if it is installed.
+/// Returns the path of a wasm-opt version that supports the compiler's output, if one is installed.
 pub fn wasm_opt(project: &Project) -> Option<PathBuf> {
     // The npm version is itself compiled to wasm and takes minutes instead of seconds, so it comes last.
     let slow = machine::program_in(&project.tools("node/node_modules/.bin"), "wasm-opt");
@@ -145,13 +145,13 @@ fn candidates(project: &Project, program: &str) -> impl Iterator<Item = PathBuf>
     ours.filter_map(move |folder| machine::program_in(&folder, program)).chain(machine::on_path(program))
 }
 
-/// The version of a program: the second word of `trunk 0.21.14`.
+/// Returns the second word of a program's `--version` output, such as `trunk 0.21.14`.
 fn version(program: &Path) -> Option<String> {
     let text = output(Command::new(program).arg("--version"))?;
     text.split_whitespace().nth(1).map(str::to_owned)
 }
 
-/// Installs a package from conda-forge into `.tools/conda`, if a tool for that is installed.
+/// Installs a conda-forge package into `.tools/conda`. Fails unless micromamba, mamba or conda is available.
 pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
     let tools = ["micromamba", "mamba", "conda"];
     let tool = tools.into_iter().flat_map(machine::on_path).next();
@@ -162,7 +162,7 @@ pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
     run(create.arg("--prefix").arg(folder).arg(format!("{package}={version}")))
 }
 
-/// Downloads the program that Trunk's makers have built for this system.
+/// Downloads the official Trunk binary for this platform.
 fn trunk_released(project: &Project) -> Outcome {
     let (archive, sha256) =
         trunk_archive(ARCH, OS).ok_or_else(|| Failure::new("No Trunk download is known for this system."))?;
@@ -198,8 +198,7 @@ fn from_crates(project: &Project, name: &str, version: &str) -> Outcome {
         cargo.args([name, "--version", version, "--no-default-features"]);
         cargo
     };
-    // A package registry that lags behind may not have every version of the crate's own lock
-    // file yet: then newer or older ones of the same series do.
+    // A lagging registry mirror may lack some versions in the crate's lock file, so fall back to compatible versions.
     run(install().arg("--locked")).or_else(|_| {
         println!("Retrying without the lock file for {name}.");
         run(&mut install())

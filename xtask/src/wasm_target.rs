@@ -1,7 +1,7 @@
-//! The standard library for wasm32: from rustup, or built from Debian's copy of its source.
+//! Installs the wasm32 standard library with rustup, or builds it from Debian's source package.
 //!
-//! The second way is for machines that reach package mirrors but not rustup's server. The source must have
-//! exactly the version of the installed compiler; newer Debian suites contain it for several versions.
+//! Building from source is for machines that can reach package mirrors but not rustup's server. The source version
+//! must match the installed compiler exactly. Newer Debian suites provide several versions.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +16,7 @@ use crate::project::Project;
 /// The target that the page is compiled for.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Suites with several versions of `rust-src`.
+/// The Debian suites that provide several versions of `rust-src`.
 const SUITES: &str = "trixie-backports sid";
 
 /// The compiled standard library of [`TARGET`].
@@ -30,7 +30,7 @@ pub const WASM_TARGET: Need = Need {
     get: |project| from_rustup().or_else(|_| from_debian(project)),
 };
 
-/// The folder in which the compiler looks for the library.
+/// Returns the folder in which rustc looks for the wasm32 standard library.
 fn library() -> Option<PathBuf> {
     let sysroot = output(Command::new("rustc").args(["--print", "sysroot"]))?;
     let sysroot = Path::new(sysroot.trim());
@@ -99,8 +99,8 @@ fn of_compiler<'a>(versions: &'a [String], compiler: &str) -> Option<&'a str> {
     versions.iter().map(String::as_str).find(|version| version.starts_with(&start))
 }
 
-/// Copies the compiled libraries. The folder appears only when it is complete, as its presence counts as
-/// installed.
+/// Copies the compiled libraries. The folder is renamed into place only when it is complete, because its presence
+/// means that the target is installed.
 fn place(compiled: &Path, library: &Path) -> std::io::Result<()> {
     let partial = library.with_extension("partial");
     fs::create_dir_all(&partial)?;

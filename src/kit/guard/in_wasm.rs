@@ -1,5 +1,5 @@
-//! Runs outside code in WebAssembly. A panic is a trap, which JavaScript can catch. So is a loop that has used up its
-//! fuel: see `site::fuel`. Nothing is dropped after a trap.
+//! Runs third-party code in WebAssembly. A panic causes a trap, which JavaScript can catch. A loop also traps when
+//! it runs out of fuel (see `site::fuel`). No destructors run after a trap.
 
 use super::Place;
 use wasm_bindgen::prelude::*;
@@ -27,17 +27,17 @@ extern "C" {
     fn trapped(exports: JsValue, work: &mut dyn FnMut()) -> Option<String>;
 }
 
-/// Runs `work`, and returns the error that ended it, unless that was a lack of fuel.
+/// Runs `work` and returns the error that aborted it, or `None` if it finished or ran out of fuel.
 pub(super) fn run(_: Place, mut work: &mut dyn FnMut()) -> Option<String> {
     trapped(wasm_bindgen::exports(), &mut work)
 }
 
-/// Tells the guard that long work is getting on.
+/// Resets the budget of loop iterations (the fuel), so that a long computation is not mistaken for an infinite loop.
 pub(crate) fn progress() {
     refuel(wasm_bindgen::exports());
 }
 
-/// Whether a panic is also printed as usual.
+/// Returns whether a caught panic should also be printed by the previous panic hook.
 pub(super) const fn prints_panics() -> bool {
     false
 }

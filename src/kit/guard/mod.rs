@@ -1,7 +1,7 @@
-//! Keeps a defect in an outside protocol from taking the page or a search with it.
+//! Prevents a defect in a third-party protocol, such as a panic, from crashing the playground or a search.
 //!
-//! A defect stops its node and violates the property `well-behaved`. It is then told, searched for and simplified like
-//! any other failure.
+//! A defect stops its node and violates the property `well-behaved`. It can then be narrated, searched for and
+//! shrunk like any other violation.
 
 quorate::model::translations!(crate::guard);
 
@@ -21,33 +21,33 @@ use std::panic;
 use std::rc::Rc;
 use std::sync::Once;
 
-/// A defect, in a sentence that names its place.
+/// A report of a bug in third-party code, which says where the bug occurred.
 pub(crate) type Defect = Rc<Witness>;
 
-/// A piece of outside code.
+/// Identifies the third-party code that is running, for use in error messages.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Place {
-    /// A node, and the name of its input.
+    /// A node, and the name of the input that it is handling.
     Node(NodeId, &'static str),
-    /// A function or a property, by its name.
+    /// The name of a function or property.
     Code(&'static str),
 }
 
-/// The most characters of a panic's message that are shown.
+/// The maximum number of characters shown from a panic message.
 const DETAIL_MAX: usize = 300;
 const ENDLESS: Text = text!("{place} did not return. It seems to be stuck in an infinite loop.");
 const PANICS: Text = text!("{place} panicked: {detail}");
 
 thread_local! {
     static IS_GUARDED: Cell<bool> = const { Cell::new(false) };
-    /// The message of the panic that ended the present attempt.
+    /// The message of the panic that aborted the current guarded call.
     static PANIC: Cell<Option<String>> = const { Cell::new(None) };
-    /// Sentences hold only fixed texts, so each different detail is kept for good.
+    /// Message arguments must be `'static`, so each distinct string is leaked once and reused.
     static DETAILS: RefCell<BTreeSet<&'static str>> = const { RefCell::new(BTreeSet::new()) };
 }
 
 impl Place {
-    /// A defect at this place. The sentence can have `{place}` and `{detail}`.
+    /// Creates a defect report for this call site. `sentence` may use the placeholders `{place}` and `{detail}`.
     fn defect(self, sentence: Text, detail: &str) -> Defect {
         let (place, nodes) = match self {
             Self::Node(node, input) => (format!("{node} ({input})"), NodeSet::only(node)),
@@ -58,7 +58,7 @@ impl Place {
     }
 }
 
-/// Whether a witness tells of code that failed, rather than of a broken promise.
+/// Returns whether a witness reports a panic or an infinite loop, rather than a violated guarantee.
 pub(crate) fn is_defect(witness: &Witness) -> bool {
     witness.text == PANICS || witness.text == ENDLESS
 }
@@ -71,7 +71,8 @@ fn kept(text: String) -> Arg {
     })
 }
 
-/// Runs outside code. After a defect, the values that it was changing may be broken: `work` should own them.
+/// Runs third-party code and catches its defects. `work` should own the values that it modifies, because a defect
+/// may leave them inconsistent.
 pub(crate) fn attempt<T>(place: Place, work: impl FnOnce() -> T) -> Result<T, Defect> {
     note_panics();
     let (mut work, mut result) = (Some(work), None);
@@ -82,7 +83,7 @@ pub(crate) fn attempt<T>(place: Place, work: impl FnOnce() -> T) -> Result<T, De
     result.ok_or_else(|| why.map_or_else(|| place.defect(ENDLESS, ""), |why| place.defect(PANICS, &why)))
 }
 
-/// Keeps the message of a panic in outside code, instead of printing it.
+/// Installs a hook that stores the message of a panic in third-party code instead of printing it.
 fn note_panics() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
@@ -96,7 +97,7 @@ fn note_panics() {
                 let message = payload.downcast_ref::<String>().map(String::as_str);
                 let message = message.or(payload.downcast_ref::<&str>().copied()).unwrap_or_default();
                 let (path, line) = panic.location().map_or(("", 0), |place| (place.file(), place.line()));
-                // The folders differ between machines, and do not belong in a shared link.
+                // Directory paths differ between machines and should not appear in a shared link.
                 let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
                 PANIC.set(Some(format!("{file}:{line}: {message}")));
             }

@@ -1,4 +1,5 @@
-//! Runs outside code natively. A panic unwinds. A loop cannot be stopped, so another thread names it and ends the program.
+//! Runs third-party code in native builds. Panics are caught by unwinding. An infinite loop cannot be interrupted,
+//! so a watchdog thread reports it and exits the process.
 
 use super::{ENDLESS, Place};
 use quorate::model::Lang;
@@ -9,13 +10,15 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use std::{env, process, thread};
 
-/// The time between two looks of the watchdog. It counts looks, so that a suspended program is not blamed.
+/// The watchdog's polling interval. The watchdog counts polls instead of measuring time, so that a suspended
+/// process is not mistaken for a hung one.
 const LOOK: Duration = Duration::from_millis(100);
 const LOOKS_MAX: u32 = 50;
-/// The variable that turns the watchdog off.
+/// The environment variable that disables the watchdog.
 const PATIENT: &str = "QUORATE_PATIENT";
 
-/// The outside code that a thread runs, and the number of looks that have found it there.
+/// The third-party call that a thread is executing, and the number of watchdog polls since the call started or last
+/// reported progress.
 #[derive(Default)]
 struct Running {
     place: Option<Place>,
@@ -30,7 +33,7 @@ fn lock(running: &Mutex<Running>) -> MutexGuard<'_, Running> {
     running.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Starts the watchdog of this thread; it ends with the thread.
+/// Starts a watchdog for the current thread. The watchdog exits when the thread does.
 fn watched() -> Arc<Mutex<Running>> {
     let running = Arc::default();
     let weak = Arc::downgrade(&running);
@@ -55,7 +58,7 @@ fn watched() -> Arc<Mutex<Running>> {
     running
 }
 
-/// Runs `work`, and returns the error that ended it.
+/// Runs `work` and returns `Some` if it panicked. The string is empty, because the panic hook stores the message.
 pub(super) fn run(place: Place, work: &mut dyn FnMut()) -> Option<String> {
     let enter =
         |place| RUNNING.with(|running| std::mem::replace(&mut *lock(running), Running { place, looks: 0 }));
@@ -65,13 +68,14 @@ pub(super) fn run(place: Place, work: &mut dyn FnMut()) -> Option<String> {
     ended.err().map(|_| String::new())
 }
 
-/// Tells the guard that long work is getting on.
+/// Resets the watchdog, so that a long computation is not mistaken for an infinite loop.
 pub(crate) fn progress() {
     RUNNING.with(|running| lock(running).looks = 0);
 }
 
-/// Whether a panic is also printed as usual: if it ends the program, or a backtrace is wanted. A search repeats a panic
-/// very often, so only the first gets one.
+/// Returns whether a caught panic should also be printed, which is the case if panics abort the process or a
+/// backtrace was requested. Only the first backtrace is printed, because a search triggers the same panic many
+/// times.
 pub(super) fn prints_panics() -> bool {
     static HAS_PRINTED: AtomicBool = AtomicBool::new(false);
     let is_wanted = env::var_os("RUST_BACKTRACE").is_some_and(|wanted| wanted != "0");

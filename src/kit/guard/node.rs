@@ -1,7 +1,7 @@
-//! A node of an outside protocol under guard.
+//! A wrapper that catches defects in a node of a third-party protocol.
 //!
-//! The node runs twice, on the same inputs. The twins can only differ if the code has an input of its own: a random
-//! number, the order of a `HashMap`, a global variable.
+//! Two copies of the node receive the same inputs. They can only diverge if the code is nondeterministic, for
+//! example if it depends on random numbers, the iteration order of a `HashMap` or a global variable.
 
 use super::{Defect, Place, attempt, properties};
 use quorate::catalogue::{Details, Listed};
@@ -13,9 +13,11 @@ use quorate::model::{
 };
 use std::hash::{Hash, Hasher};
 
-/// The most steps of a node in a row, at one moment, that it has caused itself. The explorer follows only a few more.
+/// The maximum number of consecutive steps that a node may trigger for itself without time advancing. The
+/// explorer's own limit is only slightly higher.
 const SPINS_MAX: u32 = 900;
-/// The highest slot. Properties keep a list of all slots, and no run has more events than this.
+/// The highest slot number allowed, because properties allocate a list indexed by slot. No run has more events than
+/// this.
 const SLOT_MAX: u32 = quorate::sim::EVENTS_MAX;
 
 const SPINS: Text =
@@ -33,19 +35,19 @@ const FAR_SLOT: Text = text!(
 );
 const EMPTY_RANGE: Text = text!("{place} sets a timer whose maximum delay is less than its minimum.");
 
-/// A node twice, and a copy of its disk on which each write is tried first.
+/// Two copies of a node, and a copy of its disk to which each write is applied first to catch panics.
 type Twins<P> = ([P; 2], <P as Protocol>::Durable);
 
-/// A node that stops at a defect, until it is restarted.
+/// A node wrapper that stops the node when a defect is detected, until the node is restarted.
 #[derive(Clone, Debug)]
 pub(crate) struct Guarded<P: Protocol> {
     twins: Option<Twins<P>>,
     defect: Option<Defect>,
-    /// The last moment at which the node caused its own input, and the number of such inputs then.
+    /// The time of the node's last step, and the number of consecutive self-triggered steps at that time.
     spins: (LocalTime, u32),
 }
 
-/// The configuration of the protocol, unless it could not be made.
+/// The configuration of the wrapped protocol, or the defect that occurred while creating it.
 #[derive(Clone, Debug)]
 pub(crate) struct Config<P: Protocol> {
     own: Result<P::Config, Defect>,
@@ -53,7 +55,7 @@ pub(crate) struct Config<P: Protocol> {
 }
 
 impl<P: Protocol> Guarded<P> {
-    /// The protocol's roles, followed by that of a stopped node.
+    /// The protocol's roles, followed by an extra role for a node that was stopped by a defect.
     const ROLES: &'static [RoleWord] = &{
         assert!(!P::SPEC.roles.is_empty(), "`roles` in the Spec must contain at least one role");
         let mut roles = [RoleWord { id: "defective", name: text!("stopped by an error"), rank: 0 }; 256];
@@ -69,7 +71,7 @@ impl<P: Protocol> Guarded<P> {
         self.node().zip(config.own.as_ref().ok())
     }
 
-    /// Lets both twins handle an input.
+    /// Passes an input to both copies of the node, which are compared to detect nondeterminism.
     fn handle(
         &mut self,
         input: &'static str,
@@ -89,7 +91,8 @@ impl<P: Protocol> Guarded<P> {
     }
 }
 
-/// Takes a step twice and examines the results. Only a sound step has effects.
+/// Runs an input handler on both copies of a node, and checks that their states and effects are equal and valid.
+/// The effects are only emitted if no defect is found.
 fn twice<P: Protocol, Before>(
     ([one, other], mut disk): ([Before; 2], P::Durable),
     input: &'static str,
@@ -98,7 +101,8 @@ fn twice<P: Protocol, Before>(
 ) -> Result<Twins<P>, Defect> {
     let (me, now, nodes) = (turn.me, turn.now, turn.config.nodes);
     let (place, config) = (Place::Node(me, input), turn.config.own.as_ref().map_err(Defect::clone)?);
-    // These stay outside, so that they are freed after a trap: a loop may have filled them.
+    // These buffers are declared outside the closure so that they are freed after a trap. An infinite loop may have
+    // made them very large.
     let (mut effects, mut again) = (Effects::default(), Effects::default());
     let twins = attempt(place, || {
         let node = step(one, &mut Turn { me, config, now, out: &mut effects });
@@ -115,7 +119,8 @@ fn twice<P: Protocol, Before>(
     Ok(twins)
 }
 
-/// The result of an examination: the sentence and the detail of a defect.
+/// The result of validating a node's state or effect. An error contains a message template and the text for its
+/// `{detail}` placeholder.
 type Sound = Result<(), (Text, &'static str)>;
 
 fn expect(holds: bool, otherwise: Text) -> Sound {
@@ -126,7 +131,8 @@ fn declared<T>(code: u8, table: &[T], name: &'static str) -> Sound {
     table.get(usize::from(code)).map(|_| ()).ok_or((UNDECLARED, name))
 }
 
-/// Also calls the functions that the simulator will call without a guard.
+/// Validates an effect. Also calls the functions that the simulator will later call unguarded, so that any panic is
+/// caught here.
 fn examine_effect<P: Protocol>(effect: &Effect<P>, disk: &mut P::Durable, nodes: usize) -> Sound {
     match effect {
         Effect::Send { to, message } => {
@@ -151,7 +157,8 @@ fn examine_effect<P: Protocol>(effect: &Effect<P>, disk: &mut P::Durable, nodes:
     }
 }
 
-/// Also calls the functions that the picture will call without a guard.
+/// Validates a node's state. Also calls the functions that the diagram will later call unguarded, so that any panic
+/// is caught here.
 fn examine_state<P: Protocol>(node: &P, config: &P::Config, now: LocalTime, nodes: usize) -> Sound {
     node.fields(config, &mut Vec::new());
     node.cells(config, &mut Vec::new());
@@ -164,7 +171,8 @@ fn examine_state<P: Protocol>(node: &P, config: &P::Config, now: LocalTime, node
     declared(node.inspect().role, P::SPEC.roles, "roles")
 }
 
-/// Writes cannot be compared, but they show in the node's own copy of its disk.
+/// Returns whether two effects are equal. Disk writes cannot be compared, but any difference appears in the node's
+/// in-memory copy of its durable state.
 fn are_same<P: Protocol>(pair: (&Effect<P>, &Effect<P>)) -> bool {
     use Effect::{Because, CancelTimer, Decide, Persist, Reply, Send, SetTimer};
     match pair {
@@ -209,7 +217,7 @@ impl<P: Protocol> Protocol for Guarded<P> {
         let own = attempt(Place::Code("Protocol::configure"), || {
             let config = P::configure(setup);
             P::linearizable(setup);
-            // These are called without a guard later.
+            // These functions are later called unguarded, so catch their panics now.
             P::vouchers(&config);
             for node in NodeId::all(nodes) {
                 P::counts_by(&config, node);
@@ -315,7 +323,7 @@ impl<P: Protocol> Protocol for Guarded<P> {
     }
 
     fn card(&self, config: &Config<P>, now: LocalTime, card: &mut Card) {
-        // It may fail at a time at which the node took no step.
+        // `card` depends on the time, so it can fail now even though it succeeded after the node's last step.
         if let Some((node, config)) = self.with(config) {
             _ = attempt(Place::Code("Protocol::card"), || node.card(config, now, card));
         }
@@ -334,7 +342,7 @@ impl<P: Protocol> Protocol for Guarded<P> {
     }
 
     fn linearizable(setup: &Setup<'_>) -> bool {
-        // `configure` reports a defect in it.
+        // A defect in this function is reported by `configure`.
         attempt(Place::Code("Protocol::linearizable"), || P::linearizable(setup)).unwrap_or(false)
     }
 
@@ -347,7 +355,7 @@ impl<P: Listed> Listed for Guarded<P> {
     const DETAILS: Details = Details { spec: Self::SPEC, properties: properties::of::<P>, ..P::DETAILS };
 }
 
-/// The explorer should see the states of the protocol, not those of the guard.
+/// Ignores the guard's bookkeeping, so that the explorer only distinguishes states of the protocol.
 impl<P: Protocol> PartialEq for Guarded<P> {
     fn eq(&self, other: &Self) -> bool {
         self.node() == other.node() && self.defect == other.defect

@@ -1,4 +1,5 @@
-//! The properties of an outside protocol: its own, under guard, and one that reports the defects of its nodes.
+//! Wraps the properties of a third-party protocol to catch defects in them, and adds a property that reports
+//! defects in its nodes.
 
 use super::{Place, attempt};
 use quorate::catalogue::Listed;
@@ -16,7 +17,7 @@ pub(super) fn of<P: Listed>() -> Vec<Box<dyn Property>> {
     all
 }
 
-/// A property that the protocol lists. It is checked until the first defect, in its own code or in a node.
+/// A wrapper for one of the protocol's own properties. Checking stops at the first defect in the property or in a node.
 struct Own {
     word: &'static PropertyWord,
     property: Option<Box<dyn Property>>,
@@ -32,7 +33,7 @@ impl Property for Own {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        // A stopped node shows no state, which would look as if it had lost it.
+        // A stopped node reports no state, which the property would mistake for data loss.
         let mut property = self.property.take().filter(|_| nodes.inspect(step.node).defect.is_none())?;
         match attempt(Place::Code(self.word.id), move || (property.observe(nodes, step), property)) {
             Ok((witness, property)) => {

@@ -1,4 +1,4 @@
-//! Compiles the running program to WebAssembly, and writes the page around it.
+//! Compiles the current program to WebAssembly and writes the playground's static files.
 
 use super::fuel;
 use anyhow::{Context, Result, ensure};
@@ -13,7 +13,7 @@ use wasm_bindgen_cli_support::Bindgen;
 const TARGET: &str = "wasm32-unknown-unknown";
 const SCRIPT: &str = r#"<script type="module" src="./start.js" data-module="./page.js" data-wasm="./page_bg.wasm" data-worker="./worker.js"></script>"#;
 
-/// The program and the profile to compile.
+/// Compiles a binary to WebAssembly with a given Cargo profile.
 pub(super) struct Builder {
     package: PathBuf,
     program: OsString,
@@ -66,7 +66,7 @@ impl Builder {
     }
 }
 
-/// Writes all files of the page into a folder.
+/// Writes all of the playground's files to `folder`.
 pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
     let index = folder.join("index.html");
     let is_foreign = index.exists() && !folder.join("page_bg.wasm").exists();
@@ -83,7 +83,7 @@ pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
     Ok(write_file(&index, page().as_bytes())?)
 }
 
-/// Quorate's own `index.html`, without the instructions for Trunk and the still picture of its first story.
+/// Returns Quorate's `index.html` without the Trunk directives and the placeholder image of its first story.
 fn page() -> String {
     let styled = www::INDEX.replace(r#"data-trunk rel="css" href="www/"#, r#"rel="stylesheet" href="./"#);
     let lines: Vec<&str> = styled.lines().filter(|line| !line.contains("data-trunk")).collect();

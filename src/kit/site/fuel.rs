@@ -1,7 +1,8 @@
-//! Makes endless loops in the page's wasm stop.
+//! Instruments the playground's wasm so that infinite loops trap.
 //!
-//! Nothing can interrupt a page's own thread. So every round of every loop takes one from the global `fuel`, and traps
-//! when that leaves 0. The guard fills it for each step of a node. At other times it is negative, and never runs out.
+//! A page's main thread cannot be interrupted. Instead, every loop iteration decrements the global `fuel` and traps
+//! if it reaches 0. The guard refills the fuel before each step of a node. At other times, the fuel is negative and
+//! never runs out.
 
 use anyhow::{Context, Result, ensure};
 use walrus::ir::{BinaryOp, InstrSeqId, Loop, UnaryOp, Value, Visitor, dfs_in_order};
@@ -9,13 +10,14 @@ use walrus::{ConstExpr, Function, FunctionKind, GlobalId, LocalFunction, Module,
 
 const STRIPPED: &str = "The wasm module has no symbol names. Remove `strip` from the profile in Cargo.toml.";
 
-/// Adds the fuel, and exports it with the stack pointer, which has to be restored after a trap.
+/// Adds the `fuel` global and the loop checks. Exports the fuel and the stack pointer, which must be restored after
+/// a trap.
 pub(super) fn add(module: &mut Module) -> Result<()> {
     let stack = module.globals.iter().find(|global| global.name.as_deref() == Some("__stack_pointer"));
     module.exports.add("stack", stack.context(STRIPPED)?.id());
     let fuel = module.globals.add_local(ValType::I64, true, false, ConstExpr::Value(Value::I64(-1)));
     module.exports.add("fuel", fuel);
-    // A trap inside the allocator would leave the heap broken.
+    // A trap inside the allocator would corrupt the heap.
     let allocates =
         |function: &Function| function.name.as_ref().is_some_and(|name| name.contains("dlmalloc"));
     ensure!(module.funcs.iter().any(allocates), "The playground requires Rust's default allocator.");
@@ -23,7 +25,7 @@ pub(super) fn add(module: &mut Module) -> Result<()> {
         if let FunctionKind::Local(code) = &mut function.kind {
             burn(code, fuel);
         }
-        // Names are a large part of the download.
+        // Remove function names, because they make up a large part of the download.
         function.name = None;
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! The command of an outside protocol: Quorate's subcommands, and two that make its page.
+//! The CLI for a third-party protocol. It has Quorate's subcommands, plus `serve` and `build` for the playground.
 
 mod build;
 mod fuel;
@@ -33,7 +33,7 @@ enum Site {
     },
 }
 
-/// Runs the command, unless the protocols have mistakes.
+/// Runs the CLI, or prints the errors in the protocols' declarations if there are any.
 pub(crate) fn command(mistakes: Option<String>) -> ExitCode {
     execute(mistakes).unwrap_or_else(|error| {
         eprintln!("{error:#}");

@@ -1,4 +1,4 @@
-//! Serves the page on this machine while its protocol is being written.
+//! A local development server for the playground.
 
 use super::build::{Builder, write};
 use anyhow::{Result, anyhow};
@@ -24,7 +24,7 @@ pub(super) fn serve(builder: &Builder, port: u16) -> Result<()> {
             },
             name => file(&folder, Path::new(name)),
         };
-        // The browser may have gone meanwhile.
+        // The browser may have closed the connection.
         let _ = request.respond(answer.unwrap_or_else(|| Response::empty(404).boxed()));
     }
     Ok(())

@@ -6,17 +6,17 @@ use std::collections::BTreeMap;
 
 /// The acceptors that have accepted each proposal.
 ///
-/// An acceptance counts from the time it is on disk. Before that, no node is told, and a crash may undo it.
-/// From then on it counts for ever, even if the disk is lost.
+/// An acceptance counts once it is on disk. Until then, no other node learns of it, and a crash may undo it. After
+/// that it counts permanently, even if the disk is lost.
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct Acceptances {
-    /// The last acceptance on each disk.
+    /// For each node, the last accepted proposal on its disk.
     last: Vec<Option<(Ballot, Command)>>,
     proposals: BTreeMap<(Ballot, Command), NodeSet>,
 }
 
 impl Acceptances {
-    /// The proposal that the node of this step has newly accepted, if any.
+    /// Records and returns the proposal that the node has newly accepted in this step, if any.
     pub(super) fn notice(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<(Ballot, Command)> {
         self.last.resize(nodes.count(), None);
         let now = nodes.accepted(step.node);
@@ -25,7 +25,7 @@ impl Acceptances {
         self.proposals.entry(proposal).or_default().insert(step.node).then_some(proposal)
     }
 
-    /// The acceptors that have accepted a proposal.
+    /// Returns the acceptors that have accepted `proposal`.
     pub(super) fn of(&self, proposal: (Ballot, Command)) -> NodeSet {
         self.proposals.get(&proposal).copied().unwrap_or_default()
     }
@@ -37,7 +37,7 @@ impl Acceptances {
         rest.rev().map(|(proposal, accepters)| (*proposal, *accepters))
     }
 
-    /// The ballots in which this value was accepted, with their acceptors.
+    /// Returns the ballots in which `value` was accepted, with their acceptors.
     pub(super) fn of_value(&self, value: Command) -> impl Iterator<Item = (Ballot, NodeSet)> + '_ {
         let same = self.proposals.iter().filter(move |((_, command), _)| *command == value);
         same.map(|((ballot, _), accepters)| (*ballot, *accepters))

@@ -1,4 +1,4 @@
-//! Agreement: all nodes decide the same command in each slot, for ever.
+//! Checks that nodes never decide different commands for the same slot.
 
 use super::Property;
 use super::lack::{apart, gathered, of_this_run};
@@ -6,14 +6,14 @@ use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, Packed as _
 use crate::quorum::Phase;
 use crate::sim::{Gathered, Nodes, Step};
 
-/// The names of [`Agreement`] in protocols that apply a log (Raft, Figure 3).
+/// The name and description of [`Agreement`] for protocols that apply a log (Raft, Figure 3).
 pub static STATE_MACHINE_SAFETY: PropertyWord = PropertyWord {
     id: "state-machine-safety",
     name: text!("State Machine Safety"),
     statement: text!("no two servers ever apply different commands at the same index"),
 };
 
-/// The names of [`Agreement`] in protocols that choose values.
+/// The name and description of [`Agreement`] for protocols that choose values.
 pub static AGREEMENT: PropertyWord = PropertyWord {
     id: "agreement",
     name: text!("Agreement"),
@@ -24,21 +24,20 @@ pub static AGREEMENT: PropertyWord = PropertyWord {
 #[derive(Clone, Debug, Hash)]
 pub struct Agreement {
     word: &'static PropertyWord,
-    /// Two phases whose quorums should meet.
+    /// The two phases whose quorums must overlap.
     meet: Option<(Phase, Phase)>,
     slots: Vec<Option<(Command, NodeId)>>,
 }
 
 impl Agreement {
-    /// The property under the name that a protocol has for it, such as [`AGREEMENT`] or
-    /// [`STATE_MACHINE_SAFETY`].
+    /// Creates the property under the protocol's own name for it, such as [`AGREEMENT`] or [`STATE_MACHINE_SAFETY`].
     #[must_use]
     pub const fn new(word: &'static PropertyWord) -> Self {
         Self { word, meet: None, slots: Vec::new() }
     }
 
-    /// Names the two phases whose quorums must meet for the property to hold. If they do
-    /// not, the witness says so.
+    /// Sets the two phases whose quorums must overlap for the property to hold. If the quorums are disjoint, the
+    /// witness of a violation reports them.
     #[must_use]
     pub const fn resting_on(mut self, a: Phase, b: Phase) -> Self {
         self.meet = Some((a, b));
@@ -77,14 +76,15 @@ impl Property for Agreement {
             let quorums = self.meet.and_then(|(a, b)| {
                 let possible = apart(nodes, (a, step.node), (b, by))?;
                 let counted = of_this_run(nodes, Some(possible), |all| {
-                    // The quorum that let the later epoch begin, and the one that decided the slot in the earlier one.
+                    // Find the quorum that started the later epoch, and the quorum that decided the slot in the
+                    // earlier epoch.
                     let deciding = || all.iter().filter(|quorum| quorum.phase == b && quorum.covers(*slot));
                     let earlier = deciding().min_by_key(|quorum| quorum.epoch)?;
                     let is_later = |quorum: &&Gathered| {
                         quorum.epoch > earlier.epoch
                             || quorum.epoch == earlier.epoch && quorum.by != earlier.by
                     };
-                    // Others may learn a decision before the node that asked for it does.
+                    // Other nodes may learn a decision before its proposer does.
                     let begun = match deciding().rfind(is_later) {
                         Some(later) => gathered(all, a, later.by, later.epoch),
                         None => all.iter().filter(is_later).rfind(|quorum| quorum.phase == a),
@@ -126,8 +126,8 @@ impl Property for Agreement {
     }
 }
 
-/// A quorum of promises, and a quorum of acceptors of an earlier ballot that it missed and that still hold `chosen`.
-/// Their proposer may never have counted them, as learners hear from them too.
+/// Finds a prepare quorum and a disjoint quorum of acceptors that still hold `chosen` from an earlier ballot. The
+/// earlier proposer may never have counted those acceptors, because they also notify the learners directly.
 fn missed(
     nodes: &dyn Nodes,
     (prepare, accept): (Phase, Phase),

@@ -1,4 +1,5 @@
-//! AC3 of atomic commitment: a transaction is committed only with the votes of all participants.
+//! Checks property AC3 of atomic commitment, which requires a yes vote from every participant before a transaction
+//! commits.
 
 use super::Property;
 use super::preparations::Preparations;

@@ -1,4 +1,4 @@
-//! Clients get answers.
+//! Checks that clients receive replies in time.
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
@@ -8,31 +8,32 @@ use crate::quorum::Ring;
 use crate::sim::{Heard, Nodes};
 use std::collections::VecDeque;
 
-/// Every request is answered, whatever the answer, unless its client gives it up. A client that gives up and
-/// asks again has waited since the first of these requests. The longest wait determines the deadline. A
-/// request made before conditions were calm may have been lost in a failure, and no longer counts when its
-/// client gives it up.
+/// A liveness property that requires a reply of any kind to every request, unless the client abandons the request.
+/// If a client gives up and sends another request, its wait is measured from the first one. The longest wait
+/// determines the deadline. A request sent before the recovery phase may have been lost to a fault, so it no longer
+/// counts once it is abandoned.
 #[derive(Clone, Debug)]
 pub struct Answers {
     ground: Ground,
-    /// Whether only the node that is asked can answer.
+    /// Whether only the node that received a request can reply to it.
     of_one: bool,
-    /// The nodes that decide about each key, if not all nodes do.
+    /// The ring that assigns replicas to each key, or `None` if all nodes handle every key.
     ring: Option<Ring>,
-    /// Whether requests are served one after another, so that one may have to wait for many others.
+    /// Whether requests are served sequentially, so that a request may have to wait for many others.
     in_line: bool,
-    /// The time of the last answer to any client.
+    /// The time of the last reply to any client.
     answered: Time,
-    /// The requests from the oldest unanswered one on, and whether each no longer counts.
+    /// All requests starting from the oldest pending one, each with a flag that is set once it is answered or
+    /// abandoned.
     waiting: VecDeque<(Asked, bool)>,
-    /// The index of the first of them in the history.
+    /// The index in the client history of the first request in `request_window`.
     first: u32,
-    /// For each client, the first request that it has given up since its last answer, and whether it waits
-    /// for an answer to a later one.
+    /// For each client, the first request that it has abandoned since its last reply, and whether it is waiting for
+    /// a reply to a later request.
     given_up: Vec<(Asked, bool)>,
 }
 
-/// A request: its command, its time, and the node that was asked.
+/// A request's command, the time at which it was sent, and its target node.
 type Asked = (Command, Time, NodeId);
 
 static WORD: PropertyWord = PropertyWord {
@@ -50,7 +51,7 @@ static ONE_BY_ONE: PropertyWord = PropertyWord {
 };
 
 impl Answers {
-    /// For protocols in which any node can provide the answer.
+    /// Creates the property for a protocol in which any node can reply.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self {
@@ -65,29 +66,29 @@ impl Answers {
         }
     }
 
-    /// For protocols that serve requests one after another: it is enough that some
-    /// client is answered in time.
+    /// Only requires that some client receives a reply in time. Use this for protocols that serve requests
+    /// sequentially.
     #[must_use]
     pub const fn one_by_one(mut self) -> Self {
         self.in_line = true;
         self
     }
 
-    /// For protocols in which each key is kept by nodes of its own.
+    /// Sets the hash ring that assigns replicas to keys, for a protocol in which each key has its own replicas.
     #[must_use]
     pub fn by_keepers(mut self, ring: Ring) -> Self {
         self.ring = Some(ring);
         self
     }
 
-    /// For protocols in which only the node that is asked can answer.
+    /// Declares that only the node that received a request can reply to it.
     #[must_use]
     pub const fn by_whom_it_asked(mut self) -> Self {
         self.of_one = true;
         self
     }
 
-    /// Marks the request with this index in the history as no longer counting.
+    /// Marks the request at this index in the client history as answered or abandoned.
     fn is_over(&mut self, place: u32) {
         let place = place.checked_sub(self.first);
         if let Some(waiting) = place.and_then(|place| self.waiting.get_mut(place as usize)) {
@@ -179,7 +180,7 @@ impl Eventually for Answers {
         let (rule, side) = (nodes.rule_of(asked), nodes.in_touch(asked));
         let is_outside = !(0..rule.phases()).all(|phase| rule.is_quorum(phase, side));
         let leader = side.iter().find(|node| is_outside && nodes.inspect(*node).leads);
-        // If others are answered, a node that is cut off from them is the cause.
+        // If other requests get replies, the cause is that this request's target is cut off from the quorum.
         let asked = Some(asked).filter(|_| self.of_one || is_outside && self.answered > called);
         let keepers = self.ring.as_ref().zip(op.key()).map(|(ring, key)| ring.of(key));
         let keepers =

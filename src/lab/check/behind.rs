@@ -1,16 +1,15 @@
-//! Tells a cluster that is stuck from one that is late, or leaves a node behind.
+//! Distinguishes a stuck cluster from one that is only slow or has lagging nodes.
 //!
-//! All three miss a deadline. [`Service`] decides whether the cluster is stuck. Otherwise it works, at worst without some
-//! of its nodes. A property marks its witness as being about [lagging nodes](crate::model::Witness::about_lagging),
-//! [clients](crate::model::Witness::about_clients), or both.
+//! A deadline is missed in all three cases. [`Service`] decides whether the cluster is stuck. If it is not, the
+//! cluster is working, although possibly without some of its nodes. A property marks its witness as being about
+//! [lagging nodes](crate::model::Witness::about_lagging), [clients](crate::model::Witness::about_clients), or both.
 
 use super::Service;
 use super::reach::{is_up, reaches_quorum};
 use crate::model::{Arg, NodeId, NodeSet, Op, Outcome, Stuck, Time};
 use crate::sim::{Cluster, Operation};
 
-/// The nodes that are left behind, if a missed deadline means no more than that; `None` if the cluster is stuck, or
-/// only late.
+/// Returns the lagging nodes if they alone explain a missed deadline, or `None` if the cluster is stuck or only slow.
 #[must_use]
 pub fn left_behind(run: &dyn Cluster, missed: &Stuck) -> Option<NodeSet> {
     let witness = &missed.witness;
@@ -18,21 +17,22 @@ pub fn left_behind(run: &dyn Cluster, missed: &Stuck) -> Option<NodeSet> {
     Some(witness.lagging().or(waiting)).filter(|nodes| !nodes.is_empty())
 }
 
-/// All nodes that a run leaves behind in the end.
+/// Returns all nodes that are lagging at the end of a run.
 #[must_use]
 pub fn all_left_behind(run: &dyn Cluster) -> NodeSet {
     run.overdue().iter().filter_map(|missed| left_behind(run, missed)).fold(NodeSet::EMPTY, NodeSet::or)
 }
 
-/// The first missed deadline that means that the cluster is stuck.
+/// Returns the first missed deadline that shows that the cluster is stuck.
 #[must_use]
 pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
     run.stuck().iter().find(|missed| is_stuck(run, missed))
 }
 
-/// Whether a missed deadline means that the cluster is stuck: its property is overdue at the end too, not only
-/// because of nodes that are left behind, and the cluster does not recover if the run continues. If timers only
-/// fire manually, no node or client can retry, so a missed deadline only counts if the quorum is lost for good.
+/// Returns whether a missed deadline means that the cluster is stuck. This requires that its property is still
+/// overdue at the end, that lagging nodes are not the only reason, and that the cluster does not recover if the run
+/// continues. If timers only fire manually, no node or client can retry, so a missed deadline only counts if the
+/// quorum is permanently lost.
 #[doc(hidden)]
 #[must_use]
 pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
@@ -43,7 +43,8 @@ pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
         && (Service::is_pending(run) || Service::of(run) != Service::Serving)
 }
 
-/// Whether no node has what it needs at the end of a run, or once the faults of that time have ended.
+/// Returns whether no node can serve requests, either at the end of the run or after the temporary faults active at
+/// that time have ended.
 fn has_lost_quorum(run: &dyn Cluster) -> bool {
     let lasting = run.faults().iter().filter(|fault| fault.lasts_at(run.end()));
     let repaired = lasting.filter_map(|fault| fault.until).fold(run.end(), Time::max);
@@ -53,7 +54,8 @@ fn has_lost_quorum(run: &dyn Cluster) -> bool {
     !NodeId::all(run.rule().nodes()).any(|node| can_serve(node, run.end()) || can_serve(node, repaired))
 }
 
-/// The honest nodes that are up at the end of a run, and cut off from a quorum that others have.
+/// Returns the honest nodes that are up at the end of a run but cannot reach a quorum, provided that some other
+/// node can.
 #[must_use]
 pub fn cut_off_at_end(run: &dyn Cluster) -> NodeSet {
     let (nodes, end) = (run.rule().nodes(), run.computed());
@@ -62,42 +64,44 @@ pub fn cut_off_at_end(run: &dyn Cluster) -> NodeSet {
     outside.iter().filter(|node| is_up(run, *node, end) && !inside.is_empty()).collect()
 }
 
-/// Whether a finished run ends without service, even if no deadline has passed yet. This is decided by continuing a copy
-/// of the run.
+/// Returns whether the cluster is stuck at the end of a finished run, even if no deadline has passed yet. This is
+/// determined by continuing a copy of the run.
 #[must_use]
 pub fn ends_without_service(run: &dyn Cluster) -> bool {
     Service::of(run) == Service::Stuck
 }
 
-/// The client of a missed deadline, counted from 1, and its node, if it is located at one that reaches no quorum.
+/// Returns the 1-based number of the client that missed a deadline and the node where it is located, if that node
+/// cannot reach a quorum.
 #[must_use]
 pub fn stranded_client(run: &dyn Cluster, missed: &Stuck) -> Option<(u32, NodeId)> {
     let Some(Arg::Packed(_, client)) = missed.witness.arg("client") else { return None };
     let own = run.plan().clients.get(client.checked_sub(1)? as usize)?;
     let node = own.target.filter(|node| own.local && !reaches_quorum(run, *node, missed.at))?;
-    // A witness that says which votes are missing explains more.
+    // If the witness already says which votes are missing, it is the better explanation.
     missed.witness.arg("circle").is_none().then_some((client, node))
 }
 
-/// The time at which a request succeeded.
+/// Returns the time at which a request succeeded, or `None` if it did not.
 pub(super) fn served(one: &Operation) -> Option<Time> {
     Some(one.returned.filter(|(.., outcome)| !matches!(outcome, Outcome::Unknown | Outcome::Refused))?.0)
 }
 
-/// The nodes at which clients wait in vain at the end of a run, while others are served. `None` if no client is served,
-/// or if one waits that is not bound to a node which lies or reaches no quorum.
+/// Returns the nodes whose clients get no replies at the end of a run while other clients are served. Returns
+/// `None` if no client is served, or if any waiting client is not bound to a node that is Byzantine or cut off from
+/// every quorum.
 pub(super) fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
     let (plan, operations, end) = (run.plan(), run.history().operations(), run.computed());
-    // Answers that were on their way when the last fault began do not count.
+    // Replies that were in flight when the last fault began do not count.
     let calm = plan.calm_from(end);
     let settled = calm.0.saturating_add(run.patience().0 / 4);
     let late = Time(end.0.saturating_sub(run.patience().0).max(settled));
-    // A client that is served need not ask often.
+    // One success is enough, because a client may send requests infrequently.
     operations.iter().find(|one| served(one) >= Some(Time(settled)))?;
     let answered =
         |one: &Operation| Some(one.returned.filter(|(.., outcome)| *outcome != Outcome::Unknown)?.0);
     let client = |one: &Operation| usize::from(one.command.request.client.0);
-    // Reads may go on while no write does, and the other way round.
+    // Reads may succeed while all writes fail, and vice versa.
     let reads = |one: &Operation| usize::from(matches!(one.command.op, Op::Read { .. } | Op::ReadAt { .. }));
     let mut is_answered = [[false; 2]; 256];
     for one in operations.iter().filter(|one| answered(one) >= Some(late)) {
@@ -106,7 +110,7 @@ pub(super) fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
     let mut nodes = NodeSet::EMPTY;
     for one in operations.iter().filter(|one| one.called < late && answered(one).is_none()) {
         let (own, is_over) = (plan.clients.get(client(one)), one.returned.is_some_and(|(at, ..)| at < calm));
-        // Requests that are made by hand have nothing to do with each other.
+        // Manual requests are independent of each other.
         let is_served = own.is_some() && is_answered[client(one)][reads(one)];
         if !is_over && !is_served {
             nodes.insert(own.map_or(Some(one.node), |own| own.target.filter(|_| own.local))?);
@@ -115,7 +119,8 @@ pub(super) fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
     nodes.iter().all(|node| is_cut_off(run, node, end)).then_some(nodes)
 }
 
-/// Whether a client at a node cannot expect an answer at a time, because the node is Byzantine or reaches no quorum.
+/// Returns whether `node` cannot be expected to reply to clients at time `at`, because it is Byzantine or cannot
+/// reach a quorum.
 pub(super) fn is_cut_off(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
     run.rule().liars().contains(node) || !reaches_quorum(run, node, at)
 }

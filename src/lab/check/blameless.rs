@@ -1,4 +1,4 @@
-//! An honest node never signs evidence against itself.
+//! Checks that an honest node never signs conflicting votes, which would be evidence that it is Byzantine.
 
 use super::Property;
 use crate::model::{
@@ -11,11 +11,11 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Debug)]
 pub struct Blameless {
     spec: &'static Spec,
-    /// The last vote of each node that was examined.
+    /// For each node, the most recent vote that has been checked.
     last: Vec<Option<SignedVote>>,
     /// For each node, the highest slot for which it has voted. A replica of PBFT votes for slots in any order.
     highest: Vec<Index>,
-    /// For each node, the last slot for which it has lost votes with its disk.
+    /// For each node, the highest slot whose votes were lost when its disk was wiped.
     lost: Vec<Index>,
 }
 
@@ -26,7 +26,8 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Blameless {
-    /// The property in the words of a protocol that tolerates liars.
+    /// Creates the property for a Byzantine fault-tolerant protocol. Violations are described using the terms in
+    /// `spec`.
     #[must_use]
     pub const fn new(spec: &'static Spec) -> Self {
         Self { spec, last: Vec::new(), highest: Vec::new(), lost: Vec::new() }
@@ -35,7 +36,7 @@ impl Blameless {
 
 impl Hash for Blameless {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // `highest` only matters once a disk is lost, which the explorer never does.
+        // `highest_voted_slots` only matters after a disk is lost, which never happens in the explorer.
         (&self.last, &self.lost).hash(state);
     }
 }
@@ -95,12 +96,12 @@ impl Property for Blameless {
     }
 }
 
-/// What a vote is for, in a sentence.
+/// Returns a message argument that names the command voted for, or "nil".
 pub(super) fn voted_for(command: Option<Command>) -> Arg {
     command.map_or(Arg::Word(text!("nil")), |command| Arg::Op(command.op))
 }
 
-/// The values of `{signed}`, a clause about two votes of a node.
+/// Returns the message arguments for `{signed}`, a clause that describes two conflicting votes by one node.
 pub(super) fn contradiction(
     spec: &Spec,
     node: NodeId,

@@ -31,7 +31,7 @@ impl ChosenStable {
         Self { prepare, accept, accepted: Acceptances::default(), chosen: None }
     }
 
-    /// Checks a proposal that one more acceptor has accepted.
+    /// Reports a violation if a new acceptance gives `proposal` a quorum although a different value was already chosen.
     fn accepted(&mut self, nodes: &dyn Nodes, proposal: (Ballot, Command)) -> Option<Witness> {
         let rule = nodes.rule();
         if !rule.is_quorum(self.accept, self.accepted.of(proposal)) {
@@ -103,14 +103,14 @@ impl ChosenStable {
         }
     }
 
-    /// Checks a value that a node has learned.
+    /// Reports a violation if a node has learned a value that is not the chosen value.
     fn learned(&mut self, nodes: &dyn Nodes, step: &Step<'_>, command: Command) -> Option<Witness> {
         // A second chosen value would have been found when it was chosen.
         if self.chosen.is_some_and(|(_, chosen)| chosen == command) {
             return None;
         }
         let rule = nodes.rule();
-        // Its acceptors may have become a quorum since, because weights were edited.
+        // The value's acceptors may have become a quorum in the meantime, because the weights were edited.
         let enough = |(_, accepters): &(Ballot, NodeSet)| rule.is_quorum(self.accept, *accepters);
         let chosen = self.accepted.of_value(command).find(enough);
         if let Some((number, _)) = chosen {

@@ -1,4 +1,5 @@
-//! AC1 of atomic commitment: all nodes that decide on a transaction decide the same.
+//! Checks property AC1 of atomic commitment, which requires all nodes that decide on a transaction to reach the
+//! same decision.
 
 use super::Property;
 use super::lack::of_this_run;
@@ -8,17 +9,17 @@ use crate::quorum::{Phase, meeting};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// No node commits a transaction that another one aborts. The slot of a decision is the number of the
-/// transaction ([`Ballot::slot`]); an abort decides a no-op.
+/// No node commits a transaction that another node aborts. A decision's slot is the transaction number
+/// ([`Ballot::slot`]), and an abort is represented as a no-op.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct CommitAgreement {
-    /// Two phases whose quorums should meet.
+    /// The two phases whose quorums must overlap.
     meet: Option<(Phase, Phase)>,
     /// For each slot, the first node that decided, and whether it committed.
     first: BTreeMap<Index, (NodeId, bool)>,
 }
 
-/// The names of the property.
+/// The name and description of the commit agreement property (AC1).
 pub static COMMIT_AGREEMENT: PropertyWord = PropertyWord {
     id: "commit-agreement",
     name: text!("AC1: agreement"),
@@ -26,8 +27,8 @@ pub static COMMIT_AGREEMENT: PropertyWord = PropertyWord {
 };
 
 impl CommitAgreement {
-    /// Names the two phases whose quorums must meet for the property to hold. If they do
-    /// not, the witness says so.
+    /// Creates the property for a protocol in which the quorums of phases `a` and `b` must overlap. If they are
+    /// disjoint, the witness of a violation reports them.
     #[must_use]
     pub const fn resting_on(a: Phase, b: Phase) -> Self {
         Self { meet: Some((a, b)), first: BTreeMap::new() }

@@ -1,4 +1,4 @@
-//! A value is decided once a client has requested a write.
+//! Checks that a value is decided in time after a client requests a write.
 
 use super::goals::{Eventually, Wait};
 use super::lack::{Ground, highest};
@@ -12,7 +12,8 @@ pub struct Decides {
     ground: Ground,
     /// The first write that was requested, and its time.
     asked: Option<(Time, Command)>,
-    /// The highest epoch at the first calm step after the request.
+    /// The highest epoch of any node when the wait for a decision began, that is, once a write was requested and
+    /// faults had stopped.
     since: Option<u32>,
     decided: bool,
 }
@@ -26,7 +27,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Decides {
-    /// No write has been requested yet.
+    /// Creates the property in its initial state, before any write is requested.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, asked: None, since: None, decided: false }

@@ -8,7 +8,7 @@ use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-/// The names of the property in Raft.
+/// The name and description of Raft's Election Safety property.
 pub static ELECTION_SAFETY: PropertyWord = PropertyWord {
     id: "election-safety",
     name: text!("Election Safety"),
@@ -21,7 +21,7 @@ const TERM: Text = text!("term");
 #[derive(Clone, Debug, Hash)]
 pub struct ElectionSafety {
     word: &'static PropertyWord,
-    /// The name of an epoch.
+    /// The protocol's word for an epoch, such as "term".
     epoch: Named,
     elect: Phase,
     leaders: BTreeMap<u32, NodeId>,
@@ -37,14 +37,14 @@ impl Hash for Named {
 }
 
 impl ElectionSafety {
-    /// For a protocol that elects leaders in the phase `elect`.
+    /// Creates the property for a protocol that elects leaders with a quorum of `election_phase`.
     #[must_use]
     pub const fn new(elect: Phase) -> Self {
         let (word, epoch) = (&ELECTION_SAFETY, Named(TERM));
         Self { word, epoch, elect, leaders: BTreeMap::new(), latest: None }
     }
 
-    /// Sets other names for the property and for epochs.
+    /// Overrides the property's description and the word used for an epoch.
     #[must_use]
     pub const fn called(mut self, word: &'static PropertyWord, epoch: Text) -> Self {
         (self.word, self.epoch) = (word, Named(epoch));

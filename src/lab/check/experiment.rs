@@ -1,14 +1,16 @@
-//! Decides by experiment whether a cluster is stuck at the end of its run.
+//! The recovery check, which simulates past the end of a run to determine whether the cluster is stuck.
 //!
-//! A copy of the run continues through these steps, and is stuck if one of them misses the protocol's deadline:
+//! A copy of the run goes through the following steps. The cluster is stuck if any step misses the protocol's deadline.
 //!
-//! 1. Open requests finish. Nothing new is sent meanwhile, because a new request could end a duel of proposers.
-//! 2. If a fault lasts, its effects unfold. For example, a primary serves until its lease has expired.
-//! 3. Overdue goals come true.
+//! 1. Pending requests finish. No new requests are sent meanwhile, because they could break a livelock between
+//!    competing proposers.
+//! 2. Any fault that is still active is given time to take effect. For example, a primary keeps serving until its
+//!    lease expires.
+//! 3. Overdue liveness properties are satisfied.
 //! 4. One write to each shard succeeds, retried across nodes. If there is nothing to write, as after a single decision,
 //!    each client that has requests left makes its next one instead.
 //!
-//! A client at a node that reaches no quorum is left out, as long as another client is served.
+//! A client located at a node that cannot reach a quorum is ignored, as long as another client is served.
 
 use super::behind::{asked_in_vain, is_cut_off, served};
 use super::reach::{is_up, reaches_quorum};
@@ -22,20 +24,22 @@ use crate::sim::{
     Asks, ClientPlan, Cluster, Continuation, FAILURES_MAX, FaultSpec, FaultType, Operation, Plan, Recorder,
 };
 
-/// The most steps of an experiment for each node, counting from 5 to 25 nodes, unless the run itself has more events.
+/// The number of simulation steps per node that the recovery check may use, with the node count clamped to between
+/// 5 and 25. The total is never less than the number of events in the run.
 const STEPS_PER_NODE: u32 = 40_000;
-/// The steps in one slice.
+/// The number of steps to simulate before yielding.
 const SLICE: u32 = 1_024;
-/// The longest deadline, whatever the timeouts are. No run is long enough to show a later recovery.
+/// The longest time that a cluster is given to recover, regardless of its timeouts. No run is long enough to show a
+/// later recovery.
 const DEADLINE_MAX: Span = Span::ms(600_000);
-/// The deadline for a protocol that declares none, such as a script.
+/// The time that a cluster is given to recover if its protocol declares no liveness deadline, as with a script.
 const DEADLINE_DEFAULT: Span = Span::ms(3_000);
-/// The most keys of one client that are written.
+/// The maximum number of a client's keys that receive a test write.
 const KEYS_MAX: u8 = 32;
-/// The first value that the experiment writes. No client gets that far.
+/// The lowest value used for test writes. It is higher than any value that a client writes.
 const FIRST_VALUE: u32 = 1 << 30;
 
-/// Prepares the experiment, unless the run already shows its result.
+/// Starts the recovery check, or returns its result immediately if no further simulation is needed.
 pub(super) fn begin(run: &dyn Cluster) -> Check {
     let (plan, end) = (run.plan(), run.end());
     let known = |service| Check::Done(Recovery { service, first_write: None });
@@ -60,10 +64,11 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
     let Some(mut experiment) = Experiment::new(run, repaired, if has_quorum { outside } else { 0 }) else {
         return known(Service::Untested);
     };
-    // A deadline has room for several timeouts in a row, and the first of them shows what a fault does.
+    // A deadline allows for several consecutive timeouts, and a fault's effect is visible after the first one.
     let grace = run.write_paths().iter().map(|change| change.path.grace_period).max().unwrap_or_default();
     let settled = if is_faulty { calm + Span(run.patience().0 / 4) + grace } else { end };
-    // A script without clients has no request to try and no goal to wait for, and it need not use quorums.
+    // A script without clients has no requests to test and no liveness property to wait for, and it might not use
+    // quorums.
     if run.patience() == Span(0) && !experiment.takes_writes && writes_end(run).is_none() {
         return known(match has_quorum {
             true => Service::Untested,
@@ -83,7 +88,7 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
             || (!is_far || experiment.serves_from(now).await) && experiment.serves_from(settled).await
     };
     Check::Running(Sliced::new(async move {
-        // A distant repair is only awaited if the cluster needs it.
+        // Only wait for faults that end after the run if the cluster cannot recover while they are active.
         let is_serving = attempt(&mut experiment).await
             || repaired > end && {
                 experiment.advance(repaired).await;
@@ -102,18 +107,21 @@ pub(super) fn begin(run: &dyn Cluster) -> Check {
     }))
 }
 
-/// The time at which a fault has ended, and the messages that it has delayed have arrived; `None` if it is permanent.
+/// Returns the time by which a fault has ended and the messages that it delayed have arrived, or `None` if the
+/// fault is permanent.
 fn repair_time(fault: &FaultSpec) -> Option<Time> {
     let FaultType::Slow { extra, .. } = &fault.kind else { return fault.until };
     Some(fault.until? + extra.seldom_exceeded(true))
 }
 
-/// Whether a missed deadline makes a run stuck by itself. Lagging nodes do not, and requests show whether clients are served.
+/// Returns whether a missed deadline is enough to consider the cluster stuck. Deadlines about lagging nodes are
+/// not, and deadlines about clients are verified with test requests instead.
 fn blocks(missed: &Stuck) -> bool {
     missed.witness.lagging().is_empty() && !missed.witness.is_about_clients()
 }
 
-/// It outlives the call that begins it, so it has copies of what it needs from the run.
+/// The state of a recovery check. It outlives the call that starts it, so it owns copies of the data that it needs
+/// from the run.
 struct Experiment {
     plan: Plan,
     copy: Box<dyn Continuation>,
@@ -123,7 +131,7 @@ struct Experiment {
     steps_left: u32,
     /// Whether the cluster is expected to take further writes.
     takes_writes: bool,
-    /// The nodes at which a client need not be served.
+    /// The nodes whose local clients are not expected to be served.
     cut_off: NodeSet,
     /// Whether a request was served after the last fault had begun.
     has_served: bool,
@@ -134,14 +142,15 @@ struct Experiment {
 }
 
 impl Experiment {
-    /// `outside` is the number of nodes at which a client may wait in vain before it finds the quorum.
+    /// Creates the simulation, or returns `None` if the run cannot be continued. `outside` is the number of nodes
+    /// that a client may try unsuccessfully before it finds one with a quorum.
     fn new(run: &dyn Cluster, repaired: Time, outside: usize) -> Option<Self> {
         let (plan, copy) = (run.plan(), run.continuation()?);
         let has_clients = !plan.clients.is_empty() || !run.history().operations().is_empty();
         let takes_writes = writes_end(run).is_none()
             && (has_clients
                 || run.standings().iter().any(|one| one.of_clients && one.kind == PropertyKind::Eventually));
-        // While clients are served, an overdue goal is about nodes that are left behind.
+        // If clients are being served, an overdue property only concerns lagging nodes.
         let is_overdue = |goal: &PropertyWord| {
             run.overdue().iter().any(|missed| missed.property == goal && blocks(missed))
         };
@@ -151,13 +160,14 @@ impl Experiment {
         recorder.history = run.history().clone();
         recorder.observer = run.take_goals(&is_awaited, repaired);
         let own = if run.patience() == Span(0) { DEADLINE_DEFAULT } else { run.patience() };
-        // A request may have to try every node. The verdict is about the cluster, so the unluckiest client has time for that.
+        // A request may have to try every node. The verdict is about the cluster, so allow enough time for that
+        // worst case.
         let usual = ClientPlan::default().retry.0;
         let retry = plan.clients.iter().map(|client| client.retry.0).fold(usual, u64::max);
         let in_vain = if outside > 0 { outside as u64 + u64::from(FAILURES_MAX) + 1 } else { 0 };
         let search = (usual * run.rule().nodes().min(8) as u64).max(retry * in_vain);
         let deadline = Span(own.0 + plan.asking(false).0 + search).min(DEADLINE_MAX);
-        // A deadline out of all proportion to the run is not worth the full effort.
+        // Use a smaller budget if the deadline is more than 1,000 times as long as the run.
         let share = if deadline.0 / 1_000 > run.end().0 { 20 } else { 1 };
         let steps = STEPS_PER_NODE * run.rule().nodes().clamp(5, 25) as u32 / share;
         let cut_off = NodeId::all(run.rule().nodes()).filter(|node| {
@@ -202,27 +212,29 @@ impl Experiment {
         }
     }
 
-    /// Continues until a time, or until only a `reserve` of steps is left.
+    /// Simulates until `time`, or until only `reserve` steps are left in the budget.
     async fn wait_for(&mut self, time: Time, reserve: u32) {
         while self.now < time && self.steps_left > reserve {
             self.advance(time.min(self.now + Span::ms(10).max(Span((time - self.now).0 / 256)))).await;
         }
     }
 
-    /// Continues until `is_done`, and returns false if that takes longer than the deadline from `start`.
+    /// Simulates until `is_done` holds. Returns false if the deadline, measured from `start`, passes first or the
+    /// step budget runs out.
     async fn wait(&mut self, start: Time, is_done: impl Fn(&Self) -> bool) -> bool {
         while !is_done(self) {
             if self.now - start >= self.deadline || self.steps_left == 0 {
                 return false;
             }
-            // Checks become rarer as the wait gets longer.
+            // Poll less often as the wait gets longer.
             let interval = ((self.now - start).0 / 8).min(self.deadline.0 / 64).max(1_000);
             self.advance(self.now + Span(interval)).await;
         }
         true
     }
 
-    /// Whether a request is made from a node that is cut off. A manual one is excused only if others were served.
+    /// Returns whether a request may go unanswered because it was made at a node that is cut off. A manual request
+    /// is only exempt if other requests were served.
     fn is_excused(&self, one: &Operation) -> bool {
         match self.plan.clients.get(usize::from(one.command.request.client.0)) {
             Some(client) => self.is_outside(client),
@@ -234,7 +246,8 @@ impl Experiment {
         client.stands().is_some_and(|node| self.cut_off.contains(node))
     }
 
-    /// Waits for some of the open requests. Each that finishes renews the deadline, since they may be served in turn.
+    /// Waits for the pending requests selected by `is_awaited`, and returns whether they finish. Each completion
+    /// restarts the deadline, because requests may be served sequentially.
     async fn finish_requests(&mut self, is_awaited: impl Fn(&Self, &Operation) -> bool) -> bool {
         let is_open = |this: &Self, index: &usize| this.operations()[*index].returned.is_none();
         let all = (0..self.operations().len()).filter(|index| is_open(self, index));
@@ -248,7 +261,8 @@ impl Experiment {
         true
     }
 
-    /// Waits for the goals that the copy has taken over.
+    /// Waits for the liveness properties carried over from the run. Returns false if they show that the cluster is
+    /// stuck or the step budget runs out.
     async fn reach_goals(&mut self) -> bool {
         let is_due = |this: &Self| {
             let goals = this.recorder.observer.iter().flat_map(|monitor| monitor.standings());
@@ -275,7 +289,7 @@ impl Experiment {
             let own = self.operations().iter().filter(|one| one.command.request.client.0 == *id);
             client.limit.is_none_or(|limit| own.filter(|one| one.returned.is_some()).count() < limit as usize)
         });
-        // Clients with the same location and kinds of requests stand for each other.
+        // Clients with the same location and kinds of requests are equivalent, so testing one is enough.
         inside.dedup_by_key(|(client, _)| {
             (client.stands(), client.asks, client.key, client.keys, client.reads > 0)
         });
@@ -283,7 +297,8 @@ impl Experiment {
             let manual = ClientPlan { limit: Some(0), ..ClientPlan::default() };
             return self.serves((&manual, clients.len() as u16)).await;
         }
-        // All clients on the side of the quorum must be served. If there are none, any other is enough.
+        // Every client on the quorum's side must be served. If there are no such clients, it is enough to serve any
+        // one client.
         let is_one_enough = inside.is_empty();
         for client in if is_one_enough { outside } else { inside } {
             if self.serves(client).await == is_one_enough {
@@ -293,7 +308,7 @@ impl Experiment {
         !is_one_enough
     }
 
-    /// Whether a client's open requests finish, and new ones succeed.
+    /// Returns whether a client's pending requests finish and its new requests succeed.
     async fn serves(&mut self, (client, id): (&ClientPlan, u16)) -> bool {
         let is_own =
             |this: &Self, one: &Operation| one.command.request.client.0 == id && this.is_outside(client);
@@ -333,7 +348,7 @@ impl Experiment {
             this.operations()[first..].iter().any(|one| served(one).is_some() || is_vote(one))
         };
         let answer = |this: &Self| this.operations().last().and_then(|last| last.returned);
-        // A manual request has no node that it would ask next.
+        // A manual request has no client to choose its target, so send it to the leader.
         let leaders = self.copy.nodes().up().iter().map(|node| (node, self.copy.nodes().inspect(node)));
         let leader = leaders.max_by_key(|(_, seen)| (seen.leads, seen.epoch)).map(|(node, _)| node);
         let mut node = leader.filter(|_| usize::from(client) == self.plan.clients.len());

@@ -1,41 +1,43 @@
-//! Goals of a run: properties that must come true once conditions are calm, and points that a run may reach.
+//! The goals of a run: liveness properties, which must be satisfied in the recovery phase (once conditions stop
+//! changing), and coverage points, which a run may reach.
 
 use crate::model::{Arg, Inspection, NodeId, PropertyWord, Span, Text, Time, Witness};
 use crate::sim::{Heard, Nodes, Plan, Step};
 
-/// The state of a goal: whether it waits for something.
+/// Whether a liveness property is currently waiting for something to happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// It waits for nothing: there is no reason to yet, or what it waited for has happened.
+    /// The property is not waiting, because it has not been triggered yet or the awaited event has happened.
     Nothing,
-    /// It has waited since this time.
+    /// The property has been waiting since this time.
     Since(Time),
-    /// It has come true, for good.
+    /// The property is permanently satisfied.
     Over,
 }
 
-/// A property that must come true within a bounded time once conditions are calm (liveness).
+/// A liveness property, which must be satisfied within a bounded time once conditions stop changing.
 ///
-/// Like a [`super::Property`], it stores what it needs to know and looks only at what a step changed. It
-/// receives all steps and all calls from the beginning of the run.
+/// Like a [`super::Property`], it keeps its own state and only examines what each step changed. It observes every
+/// step and every client request from the start of the run.
 pub trait Eventually {
-    /// The names of the property.
+    /// Returns the property's name and description.
     fn word(&self) -> &'static PropertyWord;
-    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    /// Returns a copy of the property and its state. If this returns `None`, the runs of a parameter sweep cannot
+    /// start from a checkpoint.
     #[doc(hidden)]
     fn duplicate(&self) -> Option<Box<dyn Eventually>> {
         None
     }
-    /// Whether it depends on requests of clients, who retry only after some time.
+    /// Returns whether the property depends on client requests, so that its deadline must allow for client retries.
     fn of_clients(&self) -> bool {
         false
     }
-    /// Examines the nodes after a step; `calm` is set once conditions no longer change. Returns whether
-    /// [`Self::wait`] may have changed.
+    /// Examines the nodes after a step. `calm` is true in the recovery phase, when conditions no longer change.
+    /// Returns whether [`Self::wait`] may have changed.
     fn observe(&mut self, _nodes: &dyn Nodes, _step: &Step<'_>, _calm: bool) -> bool {
         false
     }
-    /// The same as [`Self::observe`], given the state of the step's node.
+    /// Like [`Self::observe`], but reuses an existing inspection of the node that took the step.
     #[doc(hidden)]
     fn observe_inspected(
         &mut self,
@@ -46,73 +48,77 @@ pub trait Eventually {
     ) -> bool {
         self.observe(nodes, step, calm)
     }
-    /// Receives a call or an answer; `calm` is the time from which conditions no longer change.
+    /// Observes a client request or reply. `calm` is the start of the recovery phase, when conditions stop changing.
     fn heard(&mut self, _heard: &Heard<'_>, _calm: Time) {}
-    /// The present wait of the goal.
+    /// Returns whether the property is waiting, and since when.
     fn wait(&self) -> Wait;
-    /// Whether a client or node waited in vain and gave up. The goal then neither comes true nor fails.
+    /// Returns whether a client or node gave up waiting. In that case, the property is neither satisfied nor violated.
     fn in_vain(&self) -> bool {
         false
     }
-    /// Called when the deadline has passed. Returns a witness that says what is missing. `None` if the
-    /// waiting clients or nodes are gone; the goal then drops them, and [`Self::wait`] gives the next wait,
-    /// if any.
+    /// Called when the deadline has passed. Returns a witness that explains the lack of progress, or `None` if the
+    /// waiting clients or nodes are gone. In that case, the property stops tracking them, and [`Self::wait`]
+    /// reports the next wait, if any.
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness>;
 }
 
-/// A point that a run may reach. Scenarios use it to prove that they get there.
+/// A coverage point, which is a situation that a run may reach. Scenarios use coverage points to assert that they
+/// exercise a particular case.
 pub trait Sometimes {
-    /// The names of the point.
+    /// Returns the coverage point's name and description.
     fn word(&self) -> &'static PropertyWord;
-    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    /// Returns a copy of the coverage point and its state. If this returns `None`, the runs of a parameter sweep
+    /// cannot start from a checkpoint.
     #[doc(hidden)]
     fn duplicate(&self) -> Option<Box<dyn Sometimes>> {
         None
     }
-    /// Examines the nodes after a step; `now` is the state of the node that took it. Returns whether the
-    /// step reached the point.
+    /// Returns whether a step reached the coverage point. `now` is the state of the node that took the step.
     fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, step: &Step<'_>) -> bool;
-    /// Receives a call or an answer. Returns the node at which it reached the point, if it did.
+    /// Observes a client request or reply. Returns the node at which the coverage point was reached, if it was.
     fn heard(&mut self, _heard: &Heard<'_>) -> Option<NodeId> {
         None
     }
 }
 
-/// The goals for the runs of a protocol.
+/// A protocol's liveness properties and coverage points.
 #[derive(Default)]
 pub struct Goals {
-    /// The properties that must come true, each with the time that the protocol's own time-outs may add.
+    /// The liveness properties, each with the extra time that its deadline allows for the protocol's timeouts.
     pub eventually: Vec<(Box<dyn Eventually>, Span)>,
-    /// The points that a run may reach.
+    /// The coverage points, which are situations that a run may reach.
     pub sometimes: Vec<Box<dyn Sometimes>>,
 }
 
-/// The time from which a run is calm, and the time that messages and clients take from then on.
+/// The final part of a run, in which no fault starts or ends, with the message and client delays that determine
+/// liveness deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Calm {
-    /// The time from which conditions no longer change.
+    /// The start of the recovery phase, after which faults and other conditions no longer change.
     pub from: Time,
-    /// The time that the messages needed for one goal may take, not counting the protocol's time-outs.
+    /// The time allowed for the message exchanges needed to satisfy one liveness property, excluding the protocol's
+    /// timeouts.
     pub ways: Span,
-    /// The additional time if clients have to ask again.
+    /// The additional time allowed for client retries.
     pub asking: Span,
-    /// A time-out that is too short for these links and disks, if there is one.
+    /// A timeout that is too short for the run's network and disk latency, if any.
     pub hasty: Option<Hasty>,
 }
 
-/// A time-out that may run out before another node can have answered.
+/// A timeout that can expire before a reply from another node arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hasty {
-    /// The name of the time-out.
+    /// The name of the timeout.
     pub name: Text,
-    /// The shortest time after which it may run out.
+    /// The timeout's minimum duration.
     pub after: Span,
-    /// The time until another node has answered; it is exceeded rarely.
+    /// An upper estimate of the time that a reply from another node takes, which is rarely exceeded.
     pub answer: Span,
 }
 
 impl Hasty {
-    /// Adds a sentence about the time-out to the witness of a stuck goal, unless it names a fault as the cause.
+    /// Appends a sentence about the timeout to the witness of a missed deadline, unless the witness already blames
+    /// a fault.
     pub(super) fn beside(self, mut witness: Witness) -> Witness {
         if super::lack::names_a_fault(&witness) {
             return witness;
@@ -133,8 +139,8 @@ impl Hasty {
 }
 
 impl Calm {
-    /// The values for a run up to `end` with this plan. `retries` says whether clients may repeat a
-    /// change at another node.
+    /// Computes the recovery phase of a run of `plan` that ends at `end`. `retries` is whether clients may retry an
+    /// update at another node.
     #[must_use]
     pub fn of(plan: &Plan, end: Time, retries: bool) -> Self {
         Self { from: plan.calm_from(end), ways: plan.hops(), asking: plan.asking(retries), hasty: None }

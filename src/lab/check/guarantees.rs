@@ -1,10 +1,10 @@
-//! Session guarantees and staleness: the promises that a history keeps for its clients even if it is not
-//! linearizable (Terry and others 1994, *Session Guarantees for Weakly Consistent Replicated Data*).
+//! Checks session guarantees and measures read staleness. A history can satisfy these guarantees even if it is not
+//! linearizable (Terry et al. 1994, *Session Guarantees for Weakly Consistent Replicated Data*).
 //!
-//! Every value is written to a key only once, so a read shows which write it saw. A compare-and-set that
-//! succeeded counts as a write. A write is *before* another one of its key if it had certainly taken effect
-//! when the other was called: it had been answered, or its value had been read. The state without any write
-//! is before every write. A client *has read* or *written* a value if it got the answer before its next call.
+//! Each value is written to a key only once, so a read identifies the write that it saw. A successful
+//! compare-and-set counts as a write. A write is *before* another write to the same key if it had been
+//! acknowledged, or its value had been read, by the time the other write was invoked. The initial state is before
+//! every write. A client *has read* or *written* a value if it received the reply before its next request.
 //!
 //! - *Read your writes*: a read does not return a write that is before one of its client's own writes.
 //! - *Monotonic reads*: a read does not return a write that is before one that its client has read.
@@ -13,10 +13,11 @@
 //!   return w itself either.
 //! - *Monotonic writes*: the same, for a write w that the writer had already made.
 //!
-//! The last two apply across keys. They are judged by what clients read, because a history contains nothing
-//! else. A read is *behind* by a number of versions: the writes of its key that had certainly taken effect
-//! when it was called, and that the write it returned is before. It is also behind by the time since the
-//! first of them took effect. A read of siblings has seen all of them, and is as fresh as the freshest.
+//! The last two guarantees apply across keys. They are evaluated from the values that clients read, because a
+//! history contains no other evidence. A read's staleness in versions is the number of newer writes to its key that
+//! had definitely taken effect when the read was invoked. Its staleness in time is measured from when the first of
+//! those writes took effect. A read that returns siblings has seen all of them, and its staleness is that of the
+//! freshest sibling.
 
 use crate::check::linear::events;
 use crate::check::linear::moments::Event;
@@ -26,28 +27,28 @@ use crate::model::{
 use crate::sim::Operation;
 use std::collections::BTreeMap;
 
-/// The names of *read your writes*.
+/// The name and description of the *read your writes* guarantee.
 pub static READ_YOUR_WRITES: PropertyWord = PropertyWord {
     id: "read-your-writes",
     name: text!("Read your writes"),
     statement: text!("a client never reads a value that is older than its own last write"),
 };
 
-/// The names of *monotonic reads*.
+/// The name and description of the *monotonic reads* guarantee.
 pub static MONOTONIC_READS: PropertyWord = PropertyWord {
     id: "monotonic-reads",
     name: text!("Monotonic reads"),
     statement: text!("a client never reads a value that is older than one it has already read"),
 };
 
-/// The names of *monotonic writes*.
+/// The name and description of the *monotonic writes* guarantee.
 pub static MONOTONIC_WRITES: PropertyWord = PropertyWord {
     id: "monotonic-writes",
     name: text!("Monotonic writes"),
     statement: text!("after seeing a client's later write, a reader never sees that client's earlier write"),
 };
 
-/// The names of *writes follow reads*.
+/// The name and description of the *writes follow reads* guarantee.
 pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
     id: "writes-follow-reads",
     name: text!("Writes follow reads"),
@@ -56,44 +57,44 @@ pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
     ),
 };
 
-/// All four guarantees, in the order of the paper.
+/// The four session guarantees, in the order used by Terry et al. (1994).
 pub static GUARANTEES: [&PropertyWord; 4] =
     [&READ_YOUR_WRITES, &MONOTONIC_READS, &WRITES_FOLLOW_READS, &MONOTONIC_WRITES];
 
-/// A violation of a guarantee.
+/// A violation of a session guarantee.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lapse {
-    /// The guarantee.
+    /// The guarantee that was violated.
     pub guarantee: &'static PropertyWord,
-    /// The read that violates it, by its index in the history.
+    /// The index in the history of the read that violates the guarantee.
     pub read: u32,
-    /// The operations that it contradicts, by their indices.
+    /// The indices in the history of the operations that the read contradicts.
     pub others: Vec<u32>,
-    /// The sentence that explains the violation.
+    /// The explanation of the violation.
     pub witness: Witness,
 }
 
 /// The age of the value that a read returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Staleness {
-    /// The read, by its index in the history.
+    /// The index of the read in the history.
     pub read: u32,
-    /// The number of newer writes that had certainly taken effect when the read was called.
+    /// The number of newer writes that had definitely taken effect when the read was invoked.
     pub versions: u32,
-    /// The time from the first of them to the call of the read.
+    /// The time from when the first newer write took effect until the read was invoked.
     pub behind: Span,
 }
 
-/// The session guarantees and the staleness of a history.
+/// The session guarantee violations and read staleness found in a history.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sessions {
-    /// All violations, in the order of the reads' answers. Each read has at most one per guarantee.
+    /// All violations, in the order in which the reads returned. A read has at most one violation per guarantee.
     pub lapses: Vec<Lapse>,
-    /// All reads that were answered, in the order of the answers.
+    /// The staleness of each completed read, in the order in which the reads returned.
     pub reads: Vec<Staleness>,
 }
 
-/// A time with the number of the event, because several events may have the same time.
+/// A time and an event number, which breaks ties between simultaneous events.
 type Moment = (Time, usize);
 
 /// A write that took effect or may have done so.
@@ -102,16 +103,16 @@ struct Version {
     place: u32,
     client: ClientId,
     called: Moment,
-    /// The earliest moment at which it has certainly taken effect.
+    /// The earliest time by which the write is known to have taken effect.
     done: Option<Moment>,
-    /// The number of its client's [`Client::news`] before the call.
+    /// The length of the writer's [`ClientSession::observations`] when the write was invoked.
     context: usize,
 }
 
-/// A version of a key, by its number, and the operation through which it is known.
+/// A version number of a key, and the index of the operation through which a client learned of that version.
 type Known = Option<(u32, u32)>;
 
-/// The way in which a client knows a version.
+/// Whether a client wrote or read a version.
 #[derive(Clone, Copy, Debug)]
 enum Way {
     Wrote,
@@ -127,7 +128,7 @@ impl Context {
         self.0.get(usize::from(key.0))?[way as usize]
     }
 
-    /// Takes a version that is known through an operation, unless it or a later one is known already.
+    /// Records a version learned through operation `by`, unless the same or a later version is already recorded.
     fn raise(&mut self, (way, key, version): News, by: u32) {
         let key = usize::from(key.0);
         if self.0.len() <= key {
@@ -137,24 +138,26 @@ impl Context {
     }
 }
 
-/// Keeps the later version. Versions are numbered in the order of the calls.
+/// Replaces `known` if `version` is later. Versions are numbered in invocation order.
 fn raise(known: &mut Known, version: u32, by: u32) {
     if known.is_none_or(|(known, _)| known < version) {
         *known = Some((version, by));
     }
 }
 
-/// A version of a key that a client has written or read.
+/// Whether a client wrote or read a version, the version's key, and its index among that key's versions.
 type News = (Way, Key, u32);
 
 /// A client's context: its own reads and writes, and the contexts of the writers whose values it has read.
 #[derive(Clone, Debug, Default)]
 struct Client {
     own: Context,
-    /// Everything that was added to `own`, in order. The first few of them are an earlier context.
+    /// Every version added to `own_versions`, in order. A prefix of this list gives the client's context at an
+    /// earlier time.
     news: Vec<News>,
     others: Context,
-    /// For each writer, the number of its `news` that are in `others`.
+    /// For each writing client, how many of its observed versions this client has inherited by reading that
+    /// writer's values.
     taken: BTreeMap<ClientId, usize>,
     /// For each key and writer, the last of the writer's versions that the client has read.
     of_writer: BTreeMap<(Key, ClientId), Known>,
@@ -167,7 +170,7 @@ impl Client {
     }
 }
 
-/// The versions that the result of a read must not be older than, fixed when the read is called.
+/// The oldest versions that a read may return, captured when the read is invoked.
 #[derive(Clone, Debug, Default)]
 struct Asked {
     wrote: Known,
@@ -177,14 +180,14 @@ struct Asked {
     of_writer: Vec<(ClientId, Known)>,
 }
 
-/// The versions of one key, in the order of the calls.
+/// The versions of one key, in invocation order.
 #[derive(Clone, Debug, Default)]
 struct Register {
     versions: Vec<Version>,
     by_value: BTreeMap<Value, u32>,
-    /// The versions that have not certainly taken effect yet, in order.
+    /// The versions that are not yet known to have taken effect, in ascending order.
     open: Vec<u32>,
-    /// The other versions, in the order in which they took effect.
+    /// The versions that are known to have taken effect, in the order in which they were confirmed.
     done: Vec<u32>,
 }
 
@@ -196,22 +199,23 @@ impl Register {
         }
     }
 
-    /// Whether a version, or the state without any, is before another version.
+    /// Returns whether version `seen` took effect before version `other` was invoked. `None` stands for the initial
+    /// state.
     fn is_before(&self, seen: Option<u32>, other: u32) -> bool {
         let Some(seen) = seen else { return true };
         let called = self.versions[other as usize].called;
         self.versions[seen as usize].done.is_some_and(|done| done < called)
     }
 
-    /// The staleness of a read that was called at a moment and returned this version.
+    /// Computes the staleness of a read that was invoked at `called` and returned version `seen`.
     fn staleness(&self, read: u32, called: Moment, seen: Option<u32>) -> Staleness {
-        // Versions called before the returned one had taken effect are not newer.
+        // A write does not count as newer if it was invoked before the returned version was confirmed.
         let from = match seen.map(|seen| self.versions[seen as usize].done) {
             None => 0,
             Some(None) => self.versions.len(),
             Some(Some(limit)) => self.versions.partition_point(|version| version.called <= limit),
         };
-        // Nor are those that had not taken effect when the read was called.
+        // Also exclude writes that were unconfirmed when the read was invoked.
         let open = self.open.len() - self.open.partition_point(|open| (*open as usize) < from);
         let since =
             self.done.iter().rev().take_while(|done| self.versions[**done as usize].done > Some(called));
@@ -231,11 +235,11 @@ impl Register {
 /// The state of a single pass over a history.
 #[derive(Default)]
 struct Walk {
-    /// Whether only the staleness is wanted, so that nothing is recorded of what clients know.
+    /// Whether to compute only staleness and skip tracking what each client has seen.
     is_forgetful: bool,
     registers: BTreeMap<Key, Register>,
     clients: BTreeMap<ClientId, Client>,
-    /// For each read under way, its call and its bounds; for each write under way, its version.
+    /// The invocation time and lower bounds of each pending read.
     asked: BTreeMap<u32, (Moment, Asked)>,
     versions: BTreeMap<u32, (Key, u32)>,
 }
@@ -320,7 +324,7 @@ impl Walk {
                 for seen in seen {
                     self.learn(id, key, seen, place);
                 }
-                // Siblings that the answer does not list may be newer than those that it does.
+                // Siblings omitted from the reply may be newer than the listed ones.
                 (more == 0).then_some((staleness, lapses))
             }
             (
@@ -358,19 +362,19 @@ impl Walk {
     }
 }
 
-/// A guarantee that a read violates, the version that the read should have returned (or a later one), and the
-/// operation through which that version was known.
+/// A violated guarantee, the oldest version that the read was allowed to return, and the index of the operation
+/// through which the client learned of that version.
 type Found = (&'static PropertyWord, u32, u32);
 
-/// A read that got an answer.
+/// A read that received a reply.
 struct Read<'a> {
-    /// The versions returned, several if they are siblings; empty if nothing was written.
+    /// The versions that the read returned. There are several if they are siblings, and none if the key had no value.
     seen: &'a [u32],
     asked: Asked,
 }
 
 impl Read<'_> {
-    /// Whether all returned versions are before this one.
+    /// Returns whether all versions that the read returned are before version `other`.
     fn is_before(&self, register: &Register, other: u32) -> bool {
         self.seen.iter().all(|seen| register.is_before(Some(*seen), other))
     }
@@ -423,7 +427,7 @@ fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> W
 }
 
 impl Sessions {
-    /// Evaluates a history up to a moment, in a single pass over calls and answers.
+    /// Evaluates a history up to time `until`, in a single pass over its requests and replies.
     ///
     /// ```
     /// use quorate_lab::check::guarantees::{READ_YOUR_WRITES, Sessions, Staleness};
@@ -455,7 +459,8 @@ impl Sessions {
 }
 
 impl Staleness {
-    /// The same as the `reads` of [`Sessions::of`], but faster.
+    /// Computes the staleness of each read. The result equals the `reads` field from [`Sessions::of`], but this is
+    /// faster.
     #[must_use]
     pub fn of(operations: &[Operation], until: Time) -> Vec<Self> {
         let mut judging = Judging::new(operations, until);
@@ -464,16 +469,16 @@ impl Staleness {
     }
 }
 
-/// The work of [`Sessions::of`], which can be done in slices.
+/// An incremental version of [`Sessions::of`], for computing the result in time slices.
 pub struct Judging {
-    /// The calls and answers that are still to be read, with their numbers.
+    /// The remaining invocations and returns, with their event numbers.
     events: std::iter::Enumerate<std::vec::IntoIter<Event>>,
     walk: Walk,
     sessions: Sessions,
 }
 
 impl Judging {
-    /// Begins to evaluate a history up to a moment.
+    /// Creates a checker for the history up to time `until`.
     #[must_use]
     pub fn new(operations: &[Operation], until: Time) -> Self {
         let mut events = events(operations);
@@ -481,7 +486,8 @@ impl Judging {
         Self { events: events.into_iter().enumerate(), walk: Walk::default(), sessions: Sessions::default() }
     }
 
-    /// Reads at most `most` further calls and answers of the same history. Returns the result after the last one.
+    /// Processes up to `most` more events, and returns the result once all are processed. `operations` must be the
+    /// same history in every call.
     pub fn advance(&mut self, operations: &[Operation], most: usize) -> Option<Sessions> {
         let Self { events, walk, sessions } = self;
         let deed = |place: u32| {

@@ -1,4 +1,5 @@
-//! Checks a property over the honest nodes: what a liar holds or decides neither breaks it nor hides a violation.
+//! Restricts a property to the honest nodes, so that a Byzantine node's state and decisions can neither cause nor
+//! hide a violation.
 
 use super::{Memory, Property};
 use crate::model::{
@@ -8,13 +9,13 @@ use crate::model::{
 use crate::sim::{Nodes, Step};
 use std::hash::Hasher;
 
-/// A property that never sees a liar.
+/// A wrapper that hides Byzantine nodes from a property.
 pub(super) struct OverHonest {
     pub(super) property: Box<dyn Property>,
     pub(super) liars: NodeSet,
 }
 
-/// A cluster in which the liars have no state.
+/// A view of the cluster in which Byzantine nodes appear to have no state.
 struct Honest<'a> {
     all: &'a dyn Nodes,
     liars: NodeSet,
@@ -27,7 +28,7 @@ impl Property for OverHonest {
 
     fn observe(&mut self, all: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
         if self.liars.contains(step.node) {
-            // A defect in its code is no lie.
+            // A defect in the node's code is not Byzantine behaviour, so it is still reported.
             return all.inspect(step.node).defect.and_then(|_| self.property.observe(all, step));
         }
         self.property.observe(&Honest { all, liars: self.liars }, step)
@@ -93,7 +94,7 @@ impl Nodes for Honest<'_> {
         self.all.in_touch(node)
     }
 
-    /// None is known, so that no witness blames two quorums that share a liar for sharing no node.
+    /// Reports no quorums, so that a witness never describes two quorums as disjoint when they share a Byzantine node.
     fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
         Some(Vec::new())
     }

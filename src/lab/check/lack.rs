@@ -1,31 +1,31 @@
-//! Reasons for a lack of progress: the second half of the sentence about a goal that is stuck.
+//! Finds the reason for a lack of progress, which completes the message about a missed liveness deadline.
 
 use crate::model::{Arg, Epoch, NodeId, NodeSet, Text, Weight, Witness};
 use crate::quorum::{self, Phase, Rule, meeting};
 use crate::sim::{Gathered, Nodes};
 
-/// The facts about a protocol that are needed to find a reason.
+/// What a protocol needs in order to make progress. This is used to explain missed deadlines.
 #[derive(Clone, Copy, Debug)]
 pub struct Ground {
     /// The phases that need a quorum, with their names.
     pub phases: &'static [(Phase, Text)],
-    /// The name of its epochs.
+    /// The protocol's name for an epoch.
     pub epoch: Epoch,
-    /// A sentence about what the protocol does not promise if only some of the links between
-    /// connected nodes are cut.
+    /// A sentence that explains what the protocol does not guarantee during a partial partition, in which only some
+    /// links are cut.
     pub torn: Option<Text>,
 }
 
-/// Two quorums that share no node although their phases should meet, both by one rule or each by a different
-/// one of the rules that were in force. Each phase comes with a node that completed it; rules that give this
-/// node a vote are preferred.
+/// Finds disjoint quorums of two phases whose quorums should overlap. The quorums may come from the same quorum
+/// rule or from two rules that were in force during the run. Each phase is paired with a node that completed it,
+/// and rules in which that node has a vote are preferred.
 pub(super) fn apart(
     nodes: &dyn Nodes,
     (a, by_a): (Phase, NodeId),
     (b, by_b): (Phase, NodeId),
 ) -> Option<(NodeSet, NodeSet)> {
     let rules = nodes.rules();
-    // Choosing the smallest and earliest quorums takes much longer than finding that there are some.
+    // Choosing the smallest and earliest disjoint quorums is much slower than checking that any exist.
     let own = rules.iter().find(|rule| quorum::apart(rule, a, rule, b).is_some());
     let own = own.and_then(|rule| meeting(rule, a, b).disjoint);
     own.or_else(|| {
@@ -38,9 +38,9 @@ pub(super) fn apart(
     })
 }
 
-/// Replaces two `possible` quorums that share no node by those that `pick` finds among the quorums of the run. `None` if
-/// it finds none, or if they share a node, so that the rule is not to blame. The possible ones stay in a search that
-/// keeps no run.
+/// Replaces two `possible` disjoint quorums with the actual quorums that `pick` selects from the run. Returns
+/// `None` if `pick` finds none or they overlap, in which case the quorum rule is not the cause. Returns `possible`
+/// unchanged in a search that does not record the run.
 pub(super) fn of_this_run(
     nodes: &dyn Nodes,
     possible: Option<(NodeSet, NodeSet)>,
@@ -52,17 +52,17 @@ pub(super) fn of_this_run(
     one.members.and(other.members).is_empty().then_some((one.members, other.members))
 }
 
-/// The last quorum of a phase that a node gathered in an epoch.
+/// Returns the last quorum that node `by` collected for `phase` in `epoch`.
 pub(super) fn gathered(all: &[Gathered], phase: Phase, by: NodeId, epoch: u32) -> Option<&Gathered> {
     all.iter().rfind(|quorum| (quorum.phase, quorum.by, quorum.epoch) == (phase, by, epoch))
 }
 
-/// The highest epoch that a node has reached.
+/// Returns the highest epoch that any node has reached.
 pub(super) fn highest(nodes: &dyn Nodes) -> u32 {
     NodeId::all(nodes.count()).map(|node| nodes.inspect(node).epoch).max().unwrap_or(0)
 }
 
-/// The reason that the nodes of a group that are in touch with each other have too little weight for a phase.
+/// Describes a group whose connected nodes have too few votes to form a quorum for a phase.
 #[derive(Clone, Copy)]
 struct Lacking {
     group: NodeSet,
@@ -70,12 +70,11 @@ struct Lacking {
     weight: Weight,
     needed: Weight,
     phase: Text,
-    /// Whether a written rule decides, which no count of votes explains.
+    /// Whether the phase uses a custom quorum rule, which a vote count cannot explain.
     is_written: bool,
 }
 
-/// The groups of nodes that decide together: a single one of all nodes, unless shards
-/// are replicated by groups.
+/// Returns the groups of nodes that decide together. All nodes form one group unless each shard has its own.
 pub(super) fn groups(nodes: usize, group_of: &dyn Fn(NodeId) -> NodeSet) -> Vec<NodeSet> {
     let mut groups: Vec<NodeSet> = Vec::new();
     // A twin comes after all other nodes, and is in the group of its original.
@@ -102,7 +101,7 @@ fn is_torn(nodes: &dyn Nodes) -> bool {
     })
 }
 
-/// A node that is cut off from the most other nodes, with those that it still reaches; `None` if no link is cut.
+/// Returns the least connected running node together with the nodes that it can reach, or `None` if no link is cut.
 fn smallest_side(nodes: &dyn Nodes) -> Option<NodeSet> {
     let sides = nodes.up().iter().map(|node| nodes.in_touch(node));
     sides.min_by_key(|side| side.len()).filter(|side| *side != nodes.up())
@@ -134,10 +133,11 @@ impl Ground {
         })
     }
 
-    /// A witness that says `what` is stuck, and why: no quorum is in touch, the node that was asked (`asked`)
-    /// is down or cut off, or one epoch follows another. `since` was the highest epoch when the wait began.
+    /// Builds a witness that states `what` is stuck and why. Possible reasons include that no quorum is connected,
+    /// that the request's target (`asked`) is down or cut off, or that epochs keep increasing without progress.
+    /// `since` is the highest epoch when the wait began.
     ///
-    /// `what` may contain `{name}`s of `args`; it ends with a colon.
+    /// `what` must end with a colon, and may contain `{name}` placeholders for `args`.
     pub fn stuck(
         &self,
         nodes: &dyn Nodes,
@@ -149,7 +149,7 @@ impl Ground {
         self.stuck_among(nodes, None, what, args, asked, since)
     }
 
-    /// Like [`Self::stuck`], for a decision that only some nodes take, by a rule of their own.
+    /// Like [`Self::stuck`], but for a decision that a subset of the nodes makes under its own quorum rule.
     pub(super) fn stuck_among(
         &self,
         nodes: &dyn Nodes,

@@ -4,14 +4,14 @@ use super::Property;
 use crate::model::{Arg, Index, Inspection, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The names of the property.
+/// The name and description of Raft's Leader Append-Only property.
 pub static LEADER_APPEND_ONLY: PropertyWord = PropertyWord {
     id: "leader-append-only",
     name: text!("Leader Append-Only"),
     statement: text!("a leader never overwrites or deletes entries in its log"),
 };
 
-/// A leader only appends to its log. For each leader, the length and fingerprint of its log are remembered.
+/// Checks that a leader only appends to its log, by tracking the length and hash of each leader's log.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct LeaderAppendOnly {
     leading: Vec<Option<Led>>,
@@ -25,7 +25,7 @@ struct Led {
 }
 
 impl LeaderAppendOnly {
-    /// No leader has been seen yet.
+    /// Creates the property in its initial state.
     #[must_use]
     pub const fn new() -> Self {
         Self { leading: Vec::new() }
@@ -59,7 +59,7 @@ impl Property for LeaderAppendOnly {
         let log = now.log.filter(|_| now.leads)?;
         let last = log.last_index();
         *place = Some(Led { epoch: now.epoch, last, chain: log.chain(last).unwrap_or(0) });
-        // A node that has restarted begins a new leadership.
+        // A restart ends the node's previous period as leader.
         let before = before.filter(|before| before.epoch == now.epoch && !step.booted)?;
         if !log.lacks(before.last, before.chain) {
             return None;

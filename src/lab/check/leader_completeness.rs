@@ -7,21 +7,21 @@ use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, Op, PropertyWord, Te
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
 
-/// The names of the property.
+/// The name and description of Raft's Leader Completeness property.
 pub static LEADER_COMPLETENESS: PropertyWord = PropertyWord {
     id: "leader-completeness",
     name: text!("Leader Completeness"),
     statement: text!("an entry committed in one term is present in the log of every leader of a later term"),
 };
 
-/// Every leader has all entries that were committed in earlier epochs. One mark per epoch is enough to
-/// remember them: the longest committed prefix, by its fingerprint.
+/// Checks that every leader has all entries that were committed in earlier epochs. It only needs to store the hash
+/// of the longest committed log prefix in each epoch.
 #[derive(Clone, Debug, Hash)]
 pub struct LeaderCompleteness {
     elect: Phase,
     commit: Phase,
     marks: Vec<Mark>,
-    /// The epoch that each node leads; 0 if it leads none.
+    /// For each node, the epoch in which it is the leader, or 0 if it is not a leader.
     leading: Vec<u32>,
     highest: u32,
 }
@@ -31,18 +31,19 @@ struct Mark {
     epoch: u32,
     index: Index,
     chain: u64,
-    /// The first node that knew it to be committed.
+    /// The first node to learn that this prefix was committed.
     by: NodeId,
 }
 
 impl LeaderCompleteness {
-    /// For a protocol that elects in one phase and commits in another.
+    /// Creates the property for a protocol that elects leaders in `election_phase` and commits entries in
+    /// `commit_phase`.
     #[must_use]
     pub const fn new(elect: Phase, commit: Phase) -> Self {
         Self { elect, commit, marks: Vec::new(), leading: Vec::new(), highest: 0 }
     }
 
-    /// Records what the step has committed. Returns whether that is new.
+    /// Records the node's committed log prefix, and returns whether it is longer than any recorded before.
     fn note(&mut self, now: &Inspection<'_>, by: NodeId) -> bool {
         let Some(log) = now.log else { return false };
         let last = self.marks.last();
@@ -155,7 +156,7 @@ impl Property for LeaderCompleteness {
         if !news || self.highest <= now.epoch {
             return None;
         }
-        // A leader of an earlier epoch has committed it, so the present leaders must have it.
+        // The new entries were committed in an earlier epoch, so the leaders of later epochs must already have them.
         let mut later = NodeId::all(nodes.count()).filter(|node| self.leading[node.index()] > now.epoch);
         later.find_map(|leader| self.missing(nodes, leader)).map(Box::new)
     }

@@ -1,4 +1,4 @@
-//! A node leads and can reach a quorum.
+//! Checks that a leader that can reach a quorum is elected in time.
 
 use super::goals::{Eventually, Wait};
 use super::lack::{Ground, highest};
@@ -6,12 +6,12 @@ use crate::model::{PropertyWord, Time, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
 
-/// Once conditions are calm, a node leads that is in touch with a quorum.
+/// A liveness property that requires a leader that can reach a quorum, once conditions stop changing.
 #[derive(Clone, Debug)]
 pub struct Leads {
     ground: Ground,
     commit: Phase,
-    /// The time of the first calm step, and the highest epoch then.
+    /// The time of the first node event after faults stopped, and the highest epoch of any node at that time.
     since: Option<(Time, u32)>,
     there: bool,
 }
@@ -23,7 +23,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Leads {
-    /// For a protocol whose leaders need a quorum of the phase `commit`.
+    /// Creates the property for a protocol whose leaders need a quorum for `commit_phase`.
     #[must_use]
     pub const fn new(ground: Ground, commit: Phase) -> Self {
         Self { ground, commit, since: None, there: false }

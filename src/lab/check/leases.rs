@@ -1,4 +1,4 @@
-//! Leases: the guarantees that holders of a lock have while they are awake.
+//! Safety properties of lock leases, which apply while their holders are not paused.
 
 use super::Property;
 use super::lack::{gathered, of_this_run};
@@ -7,7 +7,7 @@ use crate::quorum::{Phase, meeting};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The names of [`LeaseExclusion`].
+/// The name and description of [`LeaseExclusion`].
 pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
     id: "lease-exclusion",
     name: text!("One lease at a time"),
@@ -17,31 +17,31 @@ pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
     ),
 };
 
-/// The names of [`NoLateWrites`].
+/// The name and description of [`NoLateWrites`].
 pub static NO_LATE_WRITES: PropertyWord = PropertyWord {
     id: "no-late-writes",
     name: text!("No writes after lease expiry"),
     statement: text!("a node that knows its lease has expired sends no more writes under that lease"),
 };
 
-/// No two nodes that are awake hold a lease of the same lock at the same time.
+/// No two running nodes hold a lease on the same lock at the same time.
 ///
-/// A paused node cannot see time pass, so it does not break this property if it goes on with an expired
-/// lease. The storage must deal with the writes that it sends then.
+/// A paused node cannot observe time passing, so it does not violate this property by resuming with an expired
+/// lease. The storage service must handle any writes that the node then sends.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct LeaseExclusion {
-    /// The phase whose quorum grants a lease, in protocols that need no leader for it.
+    /// The phase whose quorum grants a lease, or `None` if a leader grants leases.
     acquire: Option<u8>,
 }
 
 impl LeaseExclusion {
-    /// For leases that a single leader grants.
+    /// Creates the property for leases that are granted by a single leader.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// For leases that any quorum of a phase grants.
+    /// Creates the property for leases that are granted by any quorum of `phase`.
     #[must_use]
     pub fn by_quorum(phase: Phase) -> Self {
         Self { acquire: u8::try_from(phase).ok() }
@@ -58,8 +58,8 @@ impl Property for LeaseExclusion {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        // The lease is compared with the node's clock as it is now, because a node that has just woken up, or
-        // whose write has just reached the disk, has not looked at its clock yet.
+        // Compare the lease with the node's current clock, because a node that has just resumed or completed a disk
+        // write has not read its clock yet.
         let held = |node: NodeId| nodes.inspect(node).lease.filter(|lease| lease.lasts(nodes.clock(node)));
         let lease = held(step.node)?;
         let (other, theirs) = nodes
@@ -98,18 +98,18 @@ impl Property for LeaseExclusion {
     }
 }
 
-/// A node that knows that its lease is over sends no more writes under it.
+/// A node that knows that its lease has expired sends no more writes under that lease.
 ///
-/// A write that is sent in the same step in which the node first sees the end of its lease does not count.
-/// The node had looked at its clock before, and was delayed since.
+/// A write does not count if it is sent in the step in which the node first notices the expiry. In that case, the
+/// node checked its clock earlier and was then delayed.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct NoLateWrites {
-    /// The lease that each node knows to be over, with the number of writes it had sent by then.
+    /// For each node, the lease that it knows has expired, including the number of writes sent by then.
     over: BTreeMap<NodeId, Lease>,
 }
 
 impl NoLateWrites {
-    /// No lease is over yet.
+    /// Creates the property in its initial state.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

@@ -1,15 +1,15 @@
-//! Every node that waits for a lock gets it in turn.
+//! Checks that every node that waits for a lock eventually acquires it.
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
 use crate::model::{Arg, ArgKind, Key, NodeId, Packed, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Each node that waits for a lock gets it in bounded time, however many others want it too.
+/// Every node that waits for a lock acquires it within a time limit, even under contention.
 #[derive(Clone, Debug)]
 pub struct LockForEach {
     ground: Ground,
-    /// The waiting nodes, each with its lock and the time since when it waits, the longest wait first.
+    /// The waiting nodes, each with its lock and the time at which it started waiting, longest wait first.
     waiting: Vec<(NodeId, Key, Time)>,
 }
 
@@ -23,7 +23,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl LockForEach {
-    /// No node waits yet.
+    /// Creates the property with no waiting nodes.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, waiting: Vec::new() }

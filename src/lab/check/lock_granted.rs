@@ -1,4 +1,4 @@
-//! A lock that some node waits for is granted.
+//! Checks that a requested lock is granted to some node in time.
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 pub struct LockGranted {
     ground: Ground,
     waiting: BTreeMap<NodeId, Key>,
-    /// The last grant that each node has held.
+    /// The key and token of the last lease that each node held.
     held: BTreeMap<NodeId, (Key, u32)>,
-    /// For each lock that is waited for, the time of the last grant or of the first request since.
+    /// For each lock that has waiters, the time of its last grant or of the first request after that grant.
     since: BTreeMap<Key, Time>,
 }
 
@@ -27,7 +27,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl LockGranted {
-    /// No node waits yet.
+    /// Creates the property with no waiting nodes.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, waiting: BTreeMap::new(), held: BTreeMap::new(), since: BTreeMap::new() }
@@ -76,7 +76,7 @@ impl Eventually for LockGranted {
             return None;
         }
         let what = text!("The lock requested by {who} has not been granted to any client:");
-        // This node has the most contact; if it is cut off, all of them are.
+        // Pick the best-connected waiter. If it is cut off, so are all the others.
         let best = who.iter().max_by_key(|node| nodes.in_touch(*node).len());
         Some(self.ground.stuck(nodes, what, vec![("who", Arg::Nodes(who))], best, None))
     }

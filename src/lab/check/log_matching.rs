@@ -1,11 +1,11 @@
-//! If two logs have an entry with the same index and term, they are equal up to there.
+//! Checks that two logs that have an entry with the same index and term are identical up to that index.
 
 use super::Property;
 use crate::model::{Arg, Index, Inspection, Log, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The names of the property.
+/// The name and description of Raft's Log Matching property.
 pub static LOG_MATCHING: PropertyWord = PropertyWord {
     id: "log-matching",
     name: text!("Log Matching"),
@@ -14,20 +14,20 @@ pub static LOG_MATCHING: PropertyWord = PropertyWord {
     ),
 };
 
-/// Two logs with the same term at an index have the same fingerprint there. The memory needed is one word per
-/// entry, whatever the number of nodes, and a step costs only as much as it changed.
+/// Checks that two logs with the same term at an index have the same hash up to that index. It stores one hash per
+/// entry, regardless of the number of nodes, and each step only examines the entries that changed.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct LogMatching {
     /// For each index, the first term seen there, and the fingerprint of the log up to it.
     first: Vec<(Term, u64)>,
-    /// The fingerprints for further terms at the same index.
+    /// The log hashes for any other terms seen at an index.
     further: BTreeMap<(Index, Term), u64>,
     /// The last index and the fingerprint of each node's log after its last step.
     seen: Vec<(Index, u64)>,
 }
 
 impl LogMatching {
-    /// No log has been seen yet.
+    /// Creates the property in its initial state.
     #[must_use]
     pub const fn new() -> Self {
         Self { first: Vec::new(), further: BTreeMap::new(), seen: Vec::new() }
@@ -83,14 +83,14 @@ impl Property for LogMatching {
             return None;
         }
         *seen = end;
-        // Goes back to the first entry whose fingerprint is known: all entries before it are known as well.
+        // Scan backwards until an entry matches its recorded hash, which means that all earlier entries match too.
         let mut clash = None;
         for index in Index(1).through(end.0).rev() {
             let (Some(term), Some(chain)) = (log.term(index), log.chain(index)) else { break };
             match self.known(index, term) {
                 Some(known) if known == chain => break,
                 Some(_) => {
-                    // The other entry may have been overwritten long ago, or be in another log still.
+                    // The conflicting entry may have been overwritten long ago, or may still be in another log.
                     let other = rival(nodes, step.node, index, term, chain);
                     match other {
                         Some(other) => clash = Some((other, index, term)),
@@ -128,7 +128,7 @@ impl Property for LogMatching {
     }
 }
 
-/// A node whose log has the same term at an index but other entries before.
+/// Finds another node whose log has the same term at `index` but differs at or before that index.
 fn rival(nodes: &dyn Nodes, me: NodeId, index: Index, term: Term, chain: u64) -> Option<NodeId> {
     NodeId::all(nodes.count()).filter(|node| *node != me).find(|node| {
         let log = nodes.inspect(*node).log;

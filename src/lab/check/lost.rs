@@ -1,4 +1,4 @@
-//! The acknowledged writes that are lost.
+//! Finds acknowledged writes that have been lost.
 
 use super::linear::events;
 use super::linear::moments::Event;
@@ -10,11 +10,11 @@ use std::collections::{BTreeMap, BTreeSet};
 #[doc(hidden)]
 pub const WRITES_KEPT: &str = "writes-kept";
 
-/// Sets of values that share their parts. A set is known by its index; 0 is the empty set, and each other one is
-/// the union of two earlier sets and perhaps one more value.
+/// An arena of sets of written values, with structural sharing. A set is identified by its index. Set 0 is empty,
+/// and every other entry holds at most one value and the indices of two earlier sets that it includes.
 struct Sets(Vec<(Option<Written>, [usize; 2])>);
 
-/// A value of a key.
+/// A key and a value written to it.
 type Written = (Key, Value);
 
 impl Sets {
@@ -24,7 +24,7 @@ impl Sets {
         *set = self.0.len() - 1;
     }
 
-    /// The values of several sets.
+    /// Returns the values in the union of the given sets.
     fn union(&self, sets: impl Iterator<Item = usize>) -> BTreeSet<Written> {
         let (mut values, mut is_part) = (BTreeSet::new(), vec![false; self.0.len()]);
         sets.for_each(|set| is_part[set] = true);
@@ -38,18 +38,17 @@ impl Sets {
     }
 }
 
-/// The writes, by their indices in the history, that were acknowledged by the time `until` and are lost. A
-/// write is lost if its value is not among the values that are still `there`, and no value that is there was
-/// written by a client that had seen it.
+/// Returns the history indices of the writes that were acknowledged by time `until` and are lost. A write is lost
+/// if its value is not in `surviving`, and no surviving value was written by a client that had seen it.
 ///
-/// A client has seen the values that it wrote and read before its next call, and all that the writers of
-/// these had seen. If an answer has more siblings than it lists, the client may have seen any value. Version
-/// vectors are not used, because this function is what they are checked against.
+/// A client has seen the values that it wrote or read before its next request, and everything that their writers
+/// had seen. If a reply omits some siblings, the client may have seen any value. Version vectors are not used,
+/// because this function is used to verify them.
 #[must_use]
 pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)>) -> Vec<u32> {
     let mut sets = Sets(vec![(None, [0, 0])]);
     let mut seen: BTreeMap<(ClientId, Key), usize> = BTreeMap::new();
-    // All values that writes have been called with.
+    // For each key, all values that any client has tried to write.
     let mut written: BTreeMap<Key, usize> = BTreeMap::new();
     // The values that the writer of each value had seen.
     let mut past: BTreeMap<(Key, Value), usize> = BTreeMap::new();

@@ -1,11 +1,12 @@
 //! Checks of a run's properties, one property per file. Each is checked after every step, at a cost that does
 //! not grow with the run.
 //!
-//! There are three kinds: properties that hold at every moment ([`Property`]), properties that must come true
-//! once conditions are calm ([`Eventually`]), and points that a run may reach ([`Sometimes`]).
+//! There are three kinds: safety properties, which must always hold ([`Property`]), liveness properties, which must
+//! be satisfied once conditions stop changing ([`Eventually`]), and coverage points, which a run may reach
+//! ([`Sometimes`]).
 //!
-//! This module has the properties that several protocols share, and those of Raft and Paxos, which other
-//! implementations can use. A property of a single protocol is in the module `properties` of that protocol.
+//! This module contains the properties that several protocols share, and the Raft and Paxos properties, which other
+//! implementations can reuse. A protocol-specific property is in that protocol's `properties` module.
 
 crate::model::translations!(crate::check);
 
@@ -99,17 +100,18 @@ use crate::model::{Evidence, Inspection, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::hash::{Hash, Hasher};
 
-/// A property that must hold at every moment (safety).
+/// A safety property, which must hold at all times.
 ///
-/// A property stores what it needs to know of the past in its own fields, and looks only at what a step
-/// changed. It receives all steps in order, and reports at most one violation per step.
+/// A property keeps any history that it needs in its own fields, and only examines what each step changed. It
+/// receives all steps in order, and reports at most one violation per step.
 pub trait Property: Memory {
-    /// The names of the property.
+    /// Returns the property's name and description.
     fn word(&self) -> &'static PropertyWord;
-    /// Examines the nodes after a step. Returns a witness if the property broke.
+    /// Examines the nodes after a step. Returns a witness if the property is violated.
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness>;
-    /// The same as [`Self::observe`], given the state `now` of the step's node. The monitor inspects the node once for
-    /// all properties; one that looks at it after every step saves time by implementing this.
+    /// Like [`Self::observe`], but also receives `now`, the state of the node that took the step. The monitor
+    /// inspects that node once for all properties, so implementing this method saves time if the property needs
+    /// that state after every step.
     fn observe_inspected(
         &mut self,
         nodes: &dyn Nodes,
@@ -118,26 +120,27 @@ pub trait Property: Memory {
     ) -> Option<Box<Witness>> {
         self.observe(nodes, step).map(Box::new)
     }
-    /// Whether it can be judged from the honest nodes alone. If some nodes lie, such a property gets none of their
-    /// steps and sees them as empty. Any other is reported as undecided.
+    /// Returns whether the property can be checked on the honest nodes alone. If so, it receives no steps from
+    /// Byzantine nodes and sees their state as empty. Otherwise, it is reported as inconclusive in runs with
+    /// Byzantine nodes.
     fn is_of_honest_nodes(&self) -> bool {
         false
     }
-    /// What signed votes prove about the violation that it has just reported.
+    /// Returns the evidence from signed votes for the violation that the property has just reported, if any.
     fn evidence(&self) -> Option<Evidence> {
         None
     }
 }
 
-/// The part of an explored state that a property remembers. Two runs are in the same state only if all
-/// properties remember the same.
+/// Lets the model checker clone and hash a property's internal state. Two runs are only in the same state if all of
+/// their properties are too.
 ///
 /// Every property that is `Clone` and `Hash` implements it. The hash must cover all fields that
 /// influence later results.
 pub trait Memory {
     /// A copy of the property.
     fn boxed(&self) -> Box<dyn Property>;
-    /// Feeds everything that the property remembers to a hasher.
+    /// Hashes the property's internal state.
     fn remember(&self, into: &mut dyn Hasher);
 }
 

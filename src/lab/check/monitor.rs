@@ -1,4 +1,4 @@
-//! Checks all properties of a run after every step, and records what becomes of each.
+//! Checks all properties of a run after every step, and records the status of each.
 
 mod resume;
 
@@ -15,7 +15,7 @@ use crate::model::{
 use crate::sim::{Heard, Nodes, Observer, Step};
 use std::cell::Cell;
 
-/// The property that the answers to clients are linearizable.
+/// The name and description of the property that client operations are linearizable.
 pub static LINEARIZABLE: PropertyWord = PropertyWord {
     id: "linearizable",
     name: text!("Linearizable"),
@@ -25,52 +25,55 @@ pub static LINEARIZABLE: PropertyWord = PropertyWord {
     ),
 };
 
-/// A property that is checked until its fate is known.
+/// A property that is still being checked, because its outcome is not yet known.
 struct Watched<P: ?Sized> {
-    /// Its index among the standings.
+    /// The property's index in the monitor's `results`.
     place: usize,
     property: Box<P>,
 }
 
-/// A goal that must come true, with its deadline.
+/// A liveness property, with its deadline.
 struct Awaited {
     place: usize,
     goal: Box<dyn Eventually>,
-    /// The time that each wait may take.
+    /// How long the liveness property may wait for progress before it misses its deadline.
     patience: Span,
     due: Option<Time>,
-    /// Whether it has ever waited for anything.
+    /// Whether the liveness property has ever had to wait for progress, such as a reply or an election.
     asked: bool,
-    /// The longest wait that has ended in time since conditions are calm.
+    /// The longest time that the liveness property waited for progress after faults stopped, without missing its
+    /// deadline.
     kept: Option<Span>,
-    /// Whether it has missed a deadline. From then on, it is judged again only at the end.
+    /// Whether the property has missed a deadline. If so, it is only checked again at the end of the run.
     has_missed: bool,
 }
 
-/// Checks a list of properties. Records the first violation of each, and what becomes of each goal.
+/// Checks a run's properties. It records the first violation of each safety property, and the outcome of each
+/// liveness property and coverage point.
 pub struct Monitor {
     standings: Vec<Standing>,
     always: Vec<Watched<dyn Property>>,
-    /// The check of clients' answers, until it is known to have failed.
+    /// The linearizability check, or `None` if it is disabled or has already failed.
     clients: Option<Watched<dyn Fits>>,
     eventually: Vec<Awaited>,
-    /// The goals that are still open after the end, until [`Observer::take_goals`] takes them.
+    /// The liveness checks that are still active when the run ends. They are kept until [`Observer::take_goals`]
+    /// takes them.
     open_goals: Cell<Vec<Awaited>>,
     sometimes: Vec<Watched<dyn Sometimes>>,
     violations: Vec<Violation>,
     evidence: Option<Evidence>,
     stuck: Vec<Stuck>,
-    /// The goals that are past a deadline at the end.
+    /// The liveness properties that are overdue at the end of the run.
     overdue: Vec<Stuck>,
     undecided: Vec<Undecided>,
-    /// The number of properties that are not checked at all. They are the first in `undecided`.
+    /// The number of properties that are not checked at all. They come first in `undecided`.
     skipped: usize,
-    /// The event in which each operation was answered, by the operation's index.
+    /// The number of the event in which each operation received its reply, indexed by operation.
     answered: Vec<u32>,
     calm: Calm,
-    /// The longest time that a wait of any goal may take.
+    /// The longest time limit of any liveness property.
     patience: Span,
-    /// The earliest deadline of a goal.
+    /// The earliest pending deadline of any liveness property.
     next_due: Time,
     ended: bool,
 }
@@ -78,7 +81,7 @@ pub struct Monitor {
 const NEVER: Time = Time(u64::MAX);
 
 impl Monitor {
-    /// A monitor that checks these properties.
+    /// Creates a monitor for the given safety properties.
     #[must_use]
     pub fn new(properties: Vec<Box<dyn Property>>) -> Self {
         let mut monitor = Self {
@@ -107,7 +110,7 @@ impl Monitor {
         monitor
     }
 
-    /// Also checks whether the answers to clients could come from a single object of this kind.
+    /// Also checks that client operations are linearizable with respect to `model`.
     #[must_use]
     pub fn with_clients(mut self, model: Model) -> Self {
         let place = self.stand(&LINEARIZABLE, PropertyKind::Always, true);
@@ -115,7 +118,7 @@ impl Monitor {
         self
     }
 
-    /// Also checks the goals: points that the run may reach, and properties that must come true.
+    /// Also checks the given liveness properties and coverage points.
     #[must_use]
     pub fn with_goals(mut self, goals: Goals, calm: Calm) -> Self {
         self.calm = calm;
@@ -141,15 +144,16 @@ impl Monitor {
         self
     }
 
-    /// Marks those of the properties added so far that the protocol does not promise, by their ids.
+    /// Marks properties as not guaranteed by the protocol if `unpromised` returns true for their ID. This only
+    /// affects the properties added so far.
     #[must_use]
     pub fn without_promise(mut self, unpromised: impl Fn(&str) -> bool) -> Self {
         self.standings.iter_mut().for_each(|standing| standing.promised = !unpromised(standing.word.id));
         self
     }
 
-    /// Checks the safety properties over the nodes that do not lie, as far as [that is
-    /// possible](Property::is_of_honest_nodes).
+    /// Restricts the safety properties to the honest nodes. Properties that do not [support
+    /// this](Property::is_of_honest_nodes) are reported as inconclusive.
     #[must_use]
     pub fn with_liars(mut self, liars: NodeSet) -> Self {
         if liars.is_empty() {
@@ -185,7 +189,7 @@ impl Monitor {
         });
     }
 
-    /// Checks all answers so far, after a client made a request or got an answer.
+    /// Passes a client request or reply to the linearizability checker, and records any change in its verdict.
     fn fit(&mut self, heard: &Heard<'_>) {
         let Heard { at, event, place, operation } = *heard;
         let Some(Watched { property: clients, .. }) = &mut self.clients else { return };
@@ -209,7 +213,7 @@ impl Monitor {
         }
     }
 
-    /// Records that no order of the operations explains all answers up to an event.
+    /// Records that the history up to `event` is not linearizable.
     fn misfit(&mut self, at: Time, event: u32, witness: Option<Witness>) {
         let Some(Watched { place, .. }) = self.clients.take() else { return };
         self.standings[place].fate = Fate::Broken(self.violations.len());
@@ -217,7 +221,8 @@ impl Monitor {
         self.violations.push(Violation { property: &LINEARIZABLE, at, event, witness });
     }
 
-    /// Checks undecided answers again at the end, when later reads are known.
+    /// Retries an inconclusive linearizability check at the end of the run, when the results of later reads are
+    /// available.
     pub fn settle(&mut self) {
         let Some(Watched { property: clients, .. }) = &self.clients else { return };
         if self.undecided.len() == self.skipped {
@@ -229,13 +234,13 @@ impl Monitor {
             Some(Err((place, at, witness))) => {
                 let event = self.answered.get(place as usize).copied().unwrap_or_default();
                 self.misfit(at, event, Some(witness));
-                // Everything before this answer fits, and nothing after it can repair it.
+                // The history is linearizable before this reply and violated from then on, so no part is inconclusive.
                 self.undecided.truncate(self.skipped);
             }
         }
     }
 
-    /// Records the goals as stuck that have missed their deadline.
+    /// Marks each liveness property that has missed its deadline as stuck.
     fn judge(&mut self, nodes: &dyn Nodes, now: Time) {
         let Self { eventually, standings, stuck, calm, .. } = self;
         for awaited in eventually.iter_mut().filter(|awaited| !awaited.has_missed) {
@@ -248,7 +253,7 @@ impl Monitor {
         self.next_due = first_due(&self.eventually);
     }
 
-    /// Updates what each goal waits for.
+    /// Updates the deadline of each liveness property, and stops checking those that are permanently satisfied.
     fn look(&mut self, now: Time, event: u32, node: Option<crate::model::NodeId>) {
         let Self { eventually, standings, calm, .. } = self;
         let mut changed = false;
@@ -293,7 +298,7 @@ fn first_due(awaited: &[Awaited]) -> Time {
 }
 
 impl Awaited {
-    /// The deadline that its present wait has missed before a time, if any.
+    /// Returns a report of the missed deadline if the current wait's deadline passed before `now`.
     fn missed(&mut self, nodes: &dyn Nodes, now: Time, calm: Calm) -> Option<Stuck> {
         loop {
             let due = self.due.filter(|due| *due < now)?;
@@ -304,12 +309,13 @@ impl Awaited {
                 };
                 return Some(Stuck { property: self.goal.word(), at: due, witness });
             }
-            // The goal has dropped waits that no longer count. Other waits may have reached their deadline too.
+            // The property has discarded waits that no longer count, but its next wait may also be overdue.
             self.due = self.due_of(self.goal.wait(), calm);
         }
     }
 
-    /// Records that the present wait has ended well, if there is one and it ends after the faults.
+    /// Records how long the liveness property waited for progress that came in time. Waits that end before faults
+    /// stop are ignored.
     fn keep(&mut self, now: Time, calm: Calm) {
         if let Some(due) = self.due.filter(|_| now >= calm.from) {
             let waited = Span(now.0.saturating_sub(due.0.saturating_sub(self.patience.0)));
@@ -317,7 +323,7 @@ impl Awaited {
         }
     }
 
-    /// The deadline of a wait.
+    /// Returns the deadline for a wait, which is measured from the start of the recovery phase at the earliest.
     fn due_of(&self, wait: Wait, calm: Calm) -> Option<Time> {
         let Wait::Since(since) = wait else { return None };
         Some(Time(since.max(calm.from).0.saturating_add(self.patience.0)))
@@ -381,7 +387,8 @@ impl Observer for Monitor {
     }
 
     fn effort(&self) -> u64 {
-        /// The number of parts of configurations that are copied in the time of an event.
+        /// The total size of search states that the linearizability checker can copy in the time needed to simulate
+        /// one event.
         const PARTS: u64 = 16;
         self.clients.as_ref().map_or(0, |clients| clients.property.copied() / PARTS)
     }
@@ -391,20 +398,20 @@ impl Observer for Monitor {
             return;
         }
         self.settle();
-        // A deadline at the very end of the run has passed as well.
+        // A deadline at the exact end of the run also counts as missed.
         let after = Time(at.0.saturating_add(1));
         self.judge(nodes, after);
         let Self { eventually, standings, stuck, overdue, .. } = self;
         for awaited in eventually {
             if awaited.has_missed {
-                // A client that has given up waits for nothing until it asks again.
+                // A client that has given up is not waiting until its next request, but the property is still overdue.
                 let first = stuck.iter().find(|first| first.property == awaited.goal.word());
                 let given_up = first.filter(|_| awaited.goal.in_vain()).cloned();
                 overdue.extend(awaited.missed(nodes, after, self.calm).or(given_up));
                 continue;
             }
             let is_true = match awaited.goal.wait() {
-                // A wait that is still open counts as kept if it is no longer than one that ended well.
+                // An unfinished wait is acceptable if it is no longer than an earlier wait that ended in time.
                 Wait::Since(since) => {
                     awaited.kept.is_some_and(|longest| at - since.max(self.calm.from) <= longest)
                 }

@@ -5,7 +5,7 @@ use crate::model::{Access, Arg, Key, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The names of the property.
+/// The name and description of the mutual exclusion property.
 pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
     id: "mutual-exclusion",
     name: text!("Mutual exclusion in storage"),
@@ -16,23 +16,22 @@ pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
 
 /// Once a client has accessed a resource under a grant, no other client writes to it under an earlier grant.
 ///
-/// An access counts when it is on the resource's disk. Before that, no node is told of it,
-/// and a crash may undo it.
+/// An access counts once it is on the resource's disk. Until then, no other node learns of it, and a crash may undo it.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct MutualExclusion {
     /// The number of accesses seen so far at each resource.
     seen: BTreeMap<NodeId, u32>,
-    /// The accesses that are not on disk yet.
+    /// For each storage node, the accesses to the locked resource that are not on its disk yet.
     waiting: BTreeMap<NodeId, Vec<Access>>,
-    /// For each lock, the client that had access last, and its grant.
+    /// For each lock, the client that last accessed the resource, and its token.
     inside: BTreeMap<Key, (NodeId, u32)>,
-    /// For each lock and client, the last of the client's grants that ended because another client had
-    /// access, with that client and its grant.
+    /// For each lock and client, the client's last token that was superseded by another client's access, followed
+    /// by that other client and its token.
     past: BTreeMap<(Key, NodeId), (u32, NodeId, u32)>,
 }
 
 impl MutualExclusion {
-    /// No access has been seen yet.
+    /// Creates the property in its initial state.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -60,7 +59,7 @@ impl Property for MutualExclusion {
         let waiting = self.waiting.entry(node).or_default();
         let on_disk = waiting.iter().take_while(|access| access.count <= durable).count();
         let happened: Vec<Access> = waiting.drain(..on_disk).collect();
-        // All accesses must be remembered; the first violation is reported.
+        // Record every access, but report only the first violation.
         happened.into_iter().filter_map(|access| self.happened(node, access)).reduce(|first, _| first)
     }
 }
@@ -71,8 +70,7 @@ impl MutualExclusion {
         let past = self.past.get(&(key, by)).copied().filter(|(past, ..)| token <= *past);
         let Some((_, other, later)) = past else {
             match self.inside.get(&key).copied() {
-                // A client does not compete with itself: a late write under its own earlier
-                // grant changes nothing.
+                // A client cannot conflict with itself, so a late write under its own earlier grant is harmless.
                 Some((other, latest)) if other == by => {
                     self.inside.insert(key, (by, token.max(latest)));
                 }

@@ -1,4 +1,4 @@
-//! Agreement among honest nodes, and who is to blame if it fails.
+//! Checks agreement among honest nodes, and identifies the nodes responsible for a fork.
 
 use super::Property;
 use super::blameless::{contradiction, voted_for};
@@ -11,8 +11,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-/// No two honest nodes commit different commands in one slot. If they do, all votes that were signed for that slot
-/// are examined.
+/// No two honest nodes commit different commands in the same slot. If they do, all signed votes for that slot are
+/// searched for evidence of misbehaviour.
 #[derive(Clone, Debug)]
 pub struct NoFork {
     spec: &'static Spec,
@@ -28,13 +28,14 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl NoFork {
-    /// The property in the words of a protocol that tolerates liars.
+    /// Creates the property for a Byzantine fault-tolerant protocol. Violations are described using the terms in
+    /// `spec`.
     #[must_use]
     pub const fn new(spec: &'static Spec) -> Self {
         Self { spec, slots: Vec::new(), evidence: None }
     }
 
-    /// Examines all votes of a slot in which two commands were committed.
+    /// Collects the certificates and conflicting votes for a slot in which two commands were committed.
     fn examine(&self, votes: &[(SignedVote, NodeSet)], commands: [Command; 2], rule: &Rule) -> Evidence {
         let phases = self.spec.phases.len();
         let votes: Vec<_> = votes.iter().filter(|(vote, _)| usize::from(vote.phase) < phases).collect();
@@ -46,7 +47,8 @@ impl NoFork {
                 same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, own| all.or(own.1))));
             tallies.min_by_key(|(vote, signers)| Reverse((vote.phase, rule.weight(*signers))))
         };
-        // Two votes for the two committed commands, in one step and in the last phase, are the easiest to read.
+        // The clearest evidence is a pair of votes for the two committed commands, cast in the same step of the
+        // last phase.
         let plainness = |[one, other]: &[SignedVote; 2]| {
             let committed = commands.iter().filter(|own| [one.command, other.command].contains(&Some(**own)));
             (committed.count(), one.step() == other.step(), one.phase, Reverse(one.round))

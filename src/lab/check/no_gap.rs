@@ -4,7 +4,7 @@ use super::Property;
 use crate::model::{Arg, Entry, Index, NodeId, NodeSet, Op, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Every node executes the slots one after another. The next slot of each node is remembered.
+/// Checks that every node executes the slots in order, by tracking each node's next slot.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct NoGap {
     next: Vec<Index>,
@@ -19,7 +19,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl NoGap {
-    /// No slot is executed yet; the first one is 1.
+    /// Creates the property. Each node is expected to start at slot 1.
     #[must_use]
     pub const fn new() -> Self {
         Self { next: Vec::new() }

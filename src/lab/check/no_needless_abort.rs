@@ -1,4 +1,5 @@
-//! AC4 of atomic commitment: a transaction with all votes is committed, unless a node may have failed.
+//! Checks property AC4 of atomic commitment, which requires a commit if all participants vote yes and no failure is
+//! suspected.
 
 use super::Property;
 use super::preparations::Preparations;
@@ -32,7 +33,7 @@ impl Property for NoNeedlessAbort {
             let known = self.preparations.get(tx);
             let all = !known.parties.is_empty() && known.parties.minus(known.yes).is_empty();
             if *command == Command::NOOP && known.parties.is_empty() {
-                // No node can commit it any more; nodes that are prepared later will learn that.
+                // The transaction can no longer commit, so nodes that prepare later are allowed to abort it.
                 self.preparations.rule_out(tx);
             }
             if *command != Command::NOOP || known.suspected || !all {

@@ -8,10 +8,10 @@ use crate::model::{
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// A node that has committed a transaction never aborts it later, nor the other way round.
+/// A node that has committed a transaction never aborts it later, and vice versa.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct NoReversal {
-    /// For each node and slot, whether the node has committed.
+    /// For each node and slot, whether the decision was to commit (true) or abort (false).
     decided: BTreeMap<(NodeId, Index), bool>,
 }
 

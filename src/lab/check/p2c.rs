@@ -1,4 +1,4 @@
-//! P2c, the invariant from which Paxos follows. It is checked for every proposal.
+//! Checks every proposal against P2c, the invariant from which the safety of Paxos follows.
 
 use super::Property;
 use super::acceptances::Acceptances;
@@ -15,7 +15,7 @@ pub struct P2c {
     prepare: Phase,
     accepted: Acceptances,
     proposed: BTreeMap<Ballot, Command>,
-    /// The last proposal that each node has shown.
+    /// Each node's proposal as of its last step.
     shown: Vec<Option<(Ballot, Command)>>,
 }
 
@@ -35,13 +35,13 @@ impl P2c {
         Self { prepare, accepted: Acceptances::default(), proposed: BTreeMap::new(), shown: Vec::new() }
     }
 
-    /// The largest set of nodes that backs the proposal, and the strongest objection: the highest proposal of
-    /// another value, with the nodes that accepted nothing higher.
+    /// Returns the largest set of acceptors whose state permits the proposal. Also returns the highest earlier
+    /// proposal of another value that excludes any acceptors, if there is one.
     fn backers(&self, nodes: usize, number: Ballot, command: Command) -> (NodeSet, Option<Against>) {
         let mut rest = NodeSet::full(nodes);
         let mut against: Option<Against> = None;
-        // Going down from the highest ballot, `rest` are the nodes that have accepted nothing in the
-        // ballots passed so far.
+        // Scan from the highest ballot down. `rest` contains the nodes that accepted nothing in the ballots scanned
+        // so far.
         for ((ballot, value), accepters) in self.accepted.down_from(number) {
             if rest.is_empty() {
                 break;
@@ -108,8 +108,8 @@ impl Property for P2c {
             return None;
         }
         let (weight, needed) = rule.own_count(self.prepare, backers);
-        // If there is no objection, all nodes back the proposal. Then no set of nodes is a quorum, and the
-        // proposer cannot have had one.
+        // If no proposal conflicts, all nodes permit this one. In that case, even the whole cluster is not a
+        // quorum, so the proposer cannot have had one.
         let against =
             against.unwrap_or(Against { ballot: Ballot::ZERO, value: Command::NOOP, by: NodeSet::EMPTY });
         Some(Witness {

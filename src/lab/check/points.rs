@@ -1,10 +1,11 @@
-//! Points that a run may reach.
+//! Coverage points, which are situations that a run may reach, such as a leader being elected.
 
 use super::goals::Sometimes;
 use crate::model::{Command, Entry, Index, Inspection, NodeId, NodeSet, Outcome, PropertyWord};
 use crate::sim::{Heard, Nodes, Step};
 
-/// A point that can be recognised from a single step.
+/// A situation that a run may reach, such as a leader election, and that can be detected from a single step of one
+/// node.
 #[derive(Clone, Copy, Debug)]
 pub struct Point {
     word: &'static PropertyWord,
@@ -12,56 +13,58 @@ pub struct Point {
 }
 
 impl Point {
-    /// The point that is reached when `reached` is true of a step and of its node afterwards.
+    /// Creates a coverage point that is reached when `is_reached` returns true for a node's step and its resulting
+    /// state.
     #[must_use]
     pub const fn new(word: &'static PropertyWord, reached: fn(&Inspection<'_>, &Step<'_>) -> bool) -> Self {
         Self { word, reached }
     }
 
-    /// A condition for [`Point::new`]: the step decides a client's command.
+    /// Returns whether the step decides a client's command. This is a predicate for [`Point::new`].
     #[must_use]
     pub fn decides_command(_now: &Inspection<'_>, step: &Step<'_>) -> bool {
         step.decided.iter().any(|(_, entry)| entry.command != Command::NOOP)
     }
 
-    /// A condition for [`Point::new`]: the step decides a no-op.
+    /// Returns whether the step decides a no-op. This is a predicate for [`Point::new`].
     #[must_use]
     pub fn decides_noop(_now: &Inspection<'_>, step: &Step<'_>) -> bool {
         step.decided.iter().any(|(_, entry)| entry.command == Command::NOOP)
     }
 
-    /// A node becomes leader.
+    /// Returns a coverage point that is reached when a node becomes leader.
     #[must_use]
     pub fn leader_elected() -> Self {
         Self { word: &LEADER_ELECTED, reached: |now, _| now.leads }
     }
 
-    /// A client's command is decided; `log` says whether it is committed to a log.
+    /// Returns a coverage point that is reached when a client's command is decided. `log` is whether the protocol
+    /// commits commands to a log.
     #[must_use]
     pub fn decided(log: bool) -> Self {
         let word = if log { &COMMITTED } else { &CHOSEN };
         Self::new(word, Self::decides_command)
     }
 
-    /// A lock is granted to a node that waits for it.
+    /// Returns a coverage point that is reached when a node acquires a lock.
     #[must_use]
     pub fn lock_granted() -> Self {
         Self { word: &LOCK_GRANTED, reached: |now, _| now.lease.is_some() }
     }
 
-    /// A node has written under a lock.
+    /// Returns a coverage point that is reached when a lock holder writes to the protected resource.
     #[must_use]
     pub fn written() -> Self {
         Self { word: &WRITTEN, reached: |now, _| now.access.is_some_and(|access| access.writes) }
     }
 
-    /// A transaction is committed.
+    /// Returns a coverage point that is reached when a transaction commits.
     #[must_use]
     pub fn transaction_committed() -> Self {
         Self { word: &TRANSACTION_COMMITTED, ..Self::decided(false) }
     }
 
-    /// A transaction is aborted: a no-op is decided in its slot.
+    /// Returns a coverage point that is reached when a transaction aborts, which decides a no-op in its slot.
     #[must_use]
     pub fn transaction_aborted() -> Self {
         Self::new(&TRANSACTION_ABORTED, Self::decides_noop)
@@ -82,7 +85,7 @@ impl Sometimes for Point {
     }
 }
 
-/// After the first leader, another node leads in a later epoch.
+/// A coverage point that is reached when a node other than the first leader becomes leader in a later epoch.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LeaderReplaced {
     first: Option<(u32, NodeId)>,
@@ -106,7 +109,7 @@ impl Sometimes for LeaderReplaced {
     }
 }
 
-/// Two nodes propose in different ballots at the same time.
+/// A coverage point that is reached when two nodes propose concurrently in different ballots.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Contended;
 
@@ -128,10 +131,10 @@ impl Sometimes for Contended {
     }
 }
 
-/// All nodes have decided the first slot that holds a client's command.
+/// A coverage point that is reached when all nodes have decided the first slot that holds a client's command.
 #[derive(Clone, Debug, Default)]
 pub struct KnownToAll {
-    /// The first such slot, and the nodes that have decided it.
+    /// The first slot that holds a client's command, and the nodes that have decided it.
     first: Option<(Index, NodeSet)>,
 }
 
@@ -158,7 +161,7 @@ impl Sometimes for KnownToAll {
     }
 }
 
-/// A client gets an answer.
+/// A coverage point that is reached when a client receives a reply.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Answered;
 
@@ -190,7 +193,8 @@ macro_rules! points {
         };)*
 
         impl Point {
-            /// Whether a point is one that many protocols have, such as an election, and not a protocol's own.
+            /// Returns whether a coverage point is shared by many protocols, such as an election, rather than
+            /// specific to one.
             #[doc(hidden)]
             #[must_use]
             pub fn is_common(point: &PropertyWord) -> bool {

@@ -4,10 +4,10 @@ use crate::model::{Ballot, NodeSet, Text};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// A transaction that some node has voted yes on.
+/// The votes cast on one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Preparation {
-    /// The nodes that have to agree.
+    /// The nodes that must vote yes for the transaction to commit.
     pub(super) parties: NodeSet,
     /// The nodes that have been prepared so far.
     pub(super) yes: NodeSet,
@@ -23,7 +23,7 @@ pub(super) struct Preparations {
 }
 
 impl Preparations {
-    /// Records the votes of the node that took a step. Call it before decisions of the same step are judged.
+    /// Records the votes of the node that took a step. Call this before checking the decisions of the same step.
     pub(super) fn note(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
         let now = nodes.inspect(step.node);
         if step.booted {
@@ -51,7 +51,7 @@ impl Preparations {
     }
 }
 
-/// The word for a decision.
+/// Returns the text "committed" or "aborted".
 pub(super) const fn outcome(commit: bool) -> Text {
     if commit { text!("committed") } else { text!("aborted") }
 }

@@ -3,12 +3,12 @@
 use crate::model::{NodeId, NodeSet, Time};
 use crate::sim::{Cluster, Reach, Weather};
 
-/// Whether a node is neither down nor paused at a time.
+/// Returns whether a node is neither crashed nor paused at time `at`.
 pub(super) fn is_up(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
     Reach::new(run.plan(), &Weather::at(run, at)).up.contains(node)
 }
 
-/// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
+/// Returns whether a node and the peers that it can exchange messages with at time `at` form a quorum for every phase.
 pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
     let faults = Weather::at(run, at);
     let (rule, circle) = (run.rule_last(node), Reach::new(run.plan(), &faults).peers(node));
@@ -17,8 +17,9 @@ pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool 
         && may_be_primary(run, circle)
 }
 
-/// Where quorums are counted against the last primary component: whether some nodes are the one that is led now, or
-/// else have at least half of the votes of the latest that they know.
+/// Returns whether the `connected` nodes can form the primary component. They must have at least half of the votes
+/// of the latest component that they know, and no other node may lead a later one. This is always true for
+/// protocols without a primary component.
 fn may_be_primary(run: &dyn Cluster, circle: NodeSet) -> bool {
     let known = |among: NodeSet| among.iter().filter_map(|node| Some((node, run.inspect_last(node)?)));
     let Some((node, last)) = known(circle).max_by_key(|(_, seen)| seen.epoch) else { return true };
@@ -27,7 +28,7 @@ fn may_be_primary(run: &dyn Cluster, circle: NodeSet) -> bool {
     }
     let others = NodeSet::full(run.rule().nodes()).minus(circle);
     let is_replaced = known(others).any(|(_, seen)| seen.leads && seen.epoch > last.epoch);
-    // Members that have left cleanly are known to some, and no longer count.
+    // Members that left cleanly no longer count, even if only some nodes know that they left.
     let members = known(circle).filter(|(_, seen)| seen.epoch == last.epoch);
     let members = members.fold(last.component, |members, (_, seen)| members.and(seen.component));
     let rule = run.rule_last(node);

@@ -5,8 +5,8 @@ use crate::model::{Arg, ArgKind, Key, NodeSet, Packed, PropertyWord, RequestId, 
 use crate::sim::{Nodes, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The graph of conflicts has no cycle: if one transaction overwrites another in one register, it comes
-/// after it in all registers.
+/// Checks that the conflict graph has no cycle. If one transaction overwrites another's value in one register, it
+/// must come later in all registers.
 ///
 /// Each transaction has an edge to the one that wrote one of its registers next. A read of a single register
 /// falls between two of these writes, and adds no edge.
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Serializable {
     /// For each register, the last version seen, and the request that wrote it.
     last: BTreeMap<Key, (u32, RequestId)>,
-    /// For each transaction, those that directly overwrote one of its registers.
+    /// For each transaction, the transactions that directly overwrote one of its values.
     next: BTreeMap<RequestId, Vec<RequestId>>,
 }
 
@@ -52,8 +52,8 @@ impl Property for Serializable {
         let mut found = None;
         for stored in nodes.inspect(step.node).stored {
             let before = self.last.get(&stored.key).copied();
-            // After the loss of a disk, versions are counted from the start again, and nothing is
-            // known of the old ones.
+            // Skip versions that are not new. After a disk is lost, version numbers restart and cannot be related
+            // to the old ones.
             if before.is_some_and(|(version, _)| version >= stored.version) {
                 continue;
             }

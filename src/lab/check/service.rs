@@ -1,5 +1,5 @@
-//! Whether a cluster is stuck at the end of its run. The [experiment](super::experiment) decides that once for each run, in
-//! slices if the caller wants.
+//! Reports whether a cluster is stuck at the end of its run. The [recovery check](super::recovery_check) determines
+//! this once per run, optionally in time slices.
 //!
 //! This recovery check works on a copy of the run (`sim::Continuation`), so the trace is unaffected. It is skipped if
 //! the cluster is healthy at the end. It is an `async` function that `model::sliced` resumes, so that it does not block
@@ -14,21 +14,22 @@ use crate::model::{Index, NodeId, NodeSet, Span, Time};
 use crate::sim::{Cluster, Kind, Memo, Progress};
 use std::cell::RefCell;
 
-/// The state of a cluster at the end of its run.
+/// Whether a cluster can serve clients at the end of its run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Service {
-    /// It serves its clients, or recovers within the protocol's deadline.
+    /// The cluster is serving its clients, or recovers within the protocol's deadline.
     Serving,
-    /// It does not.
+    /// The cluster does not recover within the deadline.
     Stuck,
-    /// The experiment reached its limit of steps, or has nothing to try in a cluster without a quorum.
+    /// The recovery check reached its step limit, or the cluster has no quorum and there is no request to test.
     Undecided,
-    /// The run cannot be continued: it is unfinished or a recording, its timers only run out manually, or there is nothing to try.
+    /// The recovery check did not run, because the run is unfinished or a recording, its timers only fire manually,
+    /// or there is nothing to test.
     #[default]
     Untested,
 }
 
-/// The result of the experiment.
+/// The result of simulating past the end of a run to find out whether the cluster recovers.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Recovery {
     pub service: Service,
@@ -36,7 +37,8 @@ pub(super) struct Recovery {
     pub first_write: Option<Span>,
 }
 
-/// The experiment of a run, which is kept in its memo.
+/// The progress of the check that simulates past the end of a run to find out whether the cluster recovers. It is
+/// cached with the run.
 pub(super) enum Check {
     Running(Sliced<Recovery>),
     Done(Recovery),
@@ -50,7 +52,7 @@ impl Functions for Later {
 
 static LATER: Late<Later> = Late::empty();
 
-/// Computes a slice of a run's experiment, and returns its result once that is known.
+/// Runs one slice of a run's recovery check, and returns the result if it has finished.
 fn advance(run: &dyn Cluster) -> Option<Recovery> {
     let Some((memo, later)) = run.memo().zip(LATER.get()) else { return Some(Recovery::default()) };
     let check = memo.get_or(|| RefCell::new(later.0(run)));
@@ -68,45 +70,47 @@ fn finish(run: &dyn Cluster) -> Recovery {
 }
 
 impl Service {
-    /// Returns the state of a run's cluster. The experiment takes place at most once for each run.
+    /// Returns whether the cluster can serve clients at the end of `run`. The recovery check is performed at most
+    /// once per run.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Self {
         finish(run).service
     }
 
-    /// The time from the end of a run within which a write succeeds again, if the experiment has seen that.
+    /// Returns the time from the end of the run to the next successful write, if the recovery check observed one.
     #[must_use]
     pub fn recovery_time(run: &dyn Cluster) -> Option<Span> {
         finish(run).first_write
     }
 
-    /// Like [`Cluster::advance`], but the run is not done before its experiment is. The page calls this, so that the
-    /// experiment is computed in slices too.
+    /// Like [`Cluster::advance`], but keeps reporting that the run is in progress until its recovery check has
+    /// finished. The playground calls this so that the check is also computed in time slices.
     pub fn advance_with(run: &mut dyn Cluster, events: u32) -> Progress {
         let progress = run.advance(events);
         if progress != Progress::Running && advance(run).is_none() { Progress::Running } else { progress }
     }
 
-    /// Whether [`Self::advance_with`] has begun the experiment of a run, and has not finished it.
+    /// Returns whether [`Self::advance_run_and_check`] has started the run's recovery check but not finished it.
     #[must_use]
     pub fn is_pending(run: &dyn Cluster) -> bool {
         let check = run.memo().and_then(Memo::get::<RefCell<Check>>);
         check.is_some_and(|check| matches!(*check.borrow(), Check::Running(_)))
     }
 
-    /// Makes the experiment available in a page that is split into parts.
+    /// Registers the recovery check. This is needed when the wasm is split into lazily loaded parts.
     pub fn fill() {
         LATER.fill();
     }
 }
 
-/// The nodes of each shard, or all nodes if the protocol replicates no shards.
+/// Returns the nodes of each shard, or a single group of all nodes if the protocol has no replicated shards.
 #[must_use]
 pub fn shards(run: &dyn Cluster) -> Vec<NodeSet> {
     groups(run.rule().nodes(), &|node| run.inspect(node).group)
 }
 
-/// The time from which a run has nothing to write: 0 in averaging, or the first decision of a protocol that decides once.
+/// Returns the time after which no more writes are expected, or `None` if the protocol keeps accepting them. This
+/// is 0 for averaging protocols, and the time of the first decision for protocols that decide only once.
 #[must_use]
 pub fn writes_end(run: &dyn Cluster) -> Option<Time> {
     if run.inspect(NodeId(0)).level.is_some() {

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, Step};
 #[derive(Clone, Debug)]
 pub struct Settles {
     ground: Ground,
-    /// The nodes in doubt, each with its transaction and the time since when, the oldest doubt first.
+    /// The nodes that are in doubt, each with its transaction and the time at which it prepared, oldest first.
     open: Vec<(NodeId, Ballot, Time)>,
 }
 
@@ -23,7 +23,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Settles {
-    /// No node is in doubt yet.
+    /// Creates the property with no nodes in doubt.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, open: Vec::new() }
@@ -68,7 +68,7 @@ impl Eventually for Settles {
         let args = vec![("voter", Arg::from(voter)), ("tx", Arg::from(tx)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(voter), None);
         witness.nodes.insert(voter);
-        // A voter in doubt may hold up clients.
+        // A participant that is in doubt may block clients.
         Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
 

@@ -1,26 +1,27 @@
-//! Decisions reach all nodes.
+//! Checks that decisions reach all nodes in time.
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
 use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Every honest node of a set that is up learns what is decided.
+/// A liveness property that requires every honest, running node in a given set to learn each decision.
 ///
-/// In a log, one slot is followed at a time. When all nodes have it, the last decided slot is next. A node
-/// that has a slot has all slots before it, so a step costs the same however long the log is.
+/// Only one slot of a log is tracked at a time. Once all nodes have it, tracking moves to the last decided slot. A
+/// node that has a slot also has all earlier slots, so the cost of a step does not depend on the length of the log.
 #[derive(Clone, Debug)]
 pub struct Spreads {
     ground: Ground,
     /// The nodes that have to learn decisions.
     who: NodeSet,
-    /// For each node, the last slot that it has decided, plus 1; 0 if there is none.
+    /// For each node, one past the last slot that it has decided, or 0 if it has decided none.
     reached: Vec<Index>,
-    /// The highest of these numbers, and the time when it was reached.
+    /// One past the highest slot that any node has decided, and the time of that decision.
     most: (Index, Time),
-    /// The slot that is followed, plus 1, and its time; 0 if there is none.
+    /// One past the decided slot that all nodes must learn next (0 if there is none), and the time at which the
+    /// wait for them began.
     followed: (Index, Time),
-    /// The nodes that lack the followed slot.
+    /// The nodes that have not learned the tracked slot.
     missing: NodeSet,
 }
 
@@ -44,7 +45,7 @@ impl Spreads {
         }
     }
 
-    /// Follows the last decided slot, if a node lacks it.
+    /// Starts tracking the last decided slot, and finds the nodes that have not learned it.
     fn follow(&mut self, at: Time) {
         let lacks = |(place, reached): (usize, &Index)| (*reached < self.most.0).then(|| NodeId::at(place));
         self.missing = self.reached.iter().enumerate().filter_map(lacks).collect::<NodeSet>().and(self.who);

@@ -1,4 +1,4 @@
-//! States built by hand, for the tests of properties.
+//! A fake cluster and other fixtures for testing properties.
 
 use super::Ground;
 use crate::model::{
@@ -8,20 +8,20 @@ use crate::model::{
 use crate::quorum::Rule;
 use crate::sim::{Nodes, Step};
 
-/// A protocol with elections and commits.
+/// The progress requirements of a test protocol with an election phase and a commit phase.
 pub const GROUND: Ground = Ground {
     phases: &[(0, text!("Elect")), (1, text!("Commit"))],
     epoch: Epoch { name: text!("term"), kind: ArgKind::Number },
     torn: None,
 };
 
-/// A cluster whose nodes' states are set by hand.
+/// A cluster for tests, in which the state of each node is set directly.
 pub struct Stage {
     rule: Rule,
     nodes: Vec<Actor>,
-    /// The number of accesses that are on disk; `None` if all are.
+    /// The number of resource accesses that are on disk, or `None` if all of them are.
     pub durable: Option<u32>,
-    /// The rule that has replaced the first one, if any.
+    /// The quorum rule that has replaced the initial one, if any.
     pub later: Option<Rule>,
     /// The node that is cut off from the others.
     pub alone: Option<NodeId>,
@@ -50,13 +50,13 @@ pub fn command(value: u32) -> Command {
     Command { request, op: Op::Write { key: Key(0), value: Value(value) } }
 }
 
-/// An entry of a term that writes a value.
+/// Creates a log entry in `term` that writes `value`.
 #[must_use]
 pub fn entry(term: u32, value: u32) -> Entry {
     Entry { term: Term(term), command: command(value) }
 }
 
-/// A lease of the lock `x` that is not over yet.
+/// Creates an unexpired lease on the lock `x`.
 #[must_use]
 pub const fn lease(token: u32) -> Option<Lease> {
     Some(Lease { key: Key(0), token, until: LocalTime(9), over: false, writes: 0 })
@@ -75,7 +75,7 @@ impl Stage {
         }
     }
 
-    /// Sets the group that a node belongs to.
+    /// Sets the replication group (shard) that a node belongs to.
     pub fn group(&mut self, node: u8, group: &[u8]) {
         self.nodes[usize::from(node)].group = group.iter().map(|node| NodeId(*node)).collect();
     }
@@ -96,7 +96,7 @@ impl Stage {
         self.nodes[usize::from(node)].log.compact(Index(through));
     }
 
-    /// Sets a node's log to entries of these terms. Each writes the number of its term.
+    /// Sets a node's log to entries with the given terms. Each entry writes its term number as its value.
     pub fn log(&mut self, node: u8, terms: &[u32]) {
         let entries = terms.iter().map(|term| entry(*term, *term));
         self.nodes[usize::from(node)].log = entries.collect();

@@ -1,19 +1,19 @@
-//! A point: a read misses a write that was acknowledged before it.
+//! A coverage point that is reached when a read misses a write that was acknowledged before the read began.
 
 use super::goals::Sometimes;
 use crate::model::{Inspection, Key, NodeId, Op, Outcome, PropertyWord, RequestId, Time, Value};
 use crate::sim::{Heard, Nodes, Step};
 use std::collections::BTreeMap;
 
-/// All values that a read returns were acknowledged before some other write was called, and that write was
-/// acknowledged before the read was called.
+/// Detects a stale read. A read is stale if every value that it returns was acknowledged before another write
+/// began, and that write was acknowledged before the read began.
 #[derive(Clone, Debug, Default)]
 pub struct StaleRead {
     /// For each key, the latest call time of any acknowledged write.
     latest: BTreeMap<Key, Time>,
     /// The time at which each value was acknowledged.
     done: BTreeMap<(Key, Value), Time>,
-    /// For each read under way, the latest call time of a write that it must not miss.
+    /// For each pending read, the start time of the latest write that it must not miss.
     reads: BTreeMap<RequestId, Time>,
 }
 
@@ -24,7 +24,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl StaleRead {
-    /// No value has been written yet.
+    /// Creates the coverage point in its initial state.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

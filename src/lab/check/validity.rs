@@ -10,10 +10,10 @@ use crate::sim::{Nodes, Step};
 /// Only commands that a client requested are proposed or decided, and only their values are held in
 /// registers. Commands that a leader adds itself, such as a no-op, are allowed.
 ///
-/// The list of requests is read only once, as it grows.
+/// The list of requests is indexed incrementally as it grows.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct Validity {
-    /// For each client and request number, the index of the request in the list.
+    /// For each client and sequence number, the request's index in the list of all requests.
     places: Vec<Vec<u32>>,
     read: usize,
     written: Written,
@@ -26,7 +26,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Validity {
-    /// No command has been requested yet.
+    /// Creates the property in its initial state.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -52,7 +52,7 @@ impl Validity {
         places.get(seq as usize).map(|place| *place as usize)
     }
 
-    /// Whether the request named by a version really writes its value.
+    /// Returns whether a stored version's value was really written by the request that the version refers to.
     fn was_written(&self, requested: &[Command], held: &Held) -> bool {
         let writes = |command: &&Command| command.op.value() == held.value;
         let found = self.place(held.by).and_then(|place| requested.get(place)).filter(writes);
@@ -63,8 +63,7 @@ impl Validity {
 
     fn was_requested(&self, requested: &[Command], command: &Command) -> bool {
         let found = self.place(command.request).and_then(|place| requested.get(place));
-        // The whole list is searched only before a violation is reported, or if a client
-        // has used a number twice.
+        // The full scan only happens just before a violation is reported, or if a client has reused a sequence number.
         found == Some(command) || requested.contains(command)
     }
 }

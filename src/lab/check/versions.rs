@@ -1,4 +1,4 @@
-//! The versions of a register only grow, and each has a single value.
+//! Checks that a register's version never decreases, and that each version has a single value.
 
 use super::Property;
 use crate::model::{
@@ -7,7 +7,7 @@ use crate::model::{
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The register that was last written to each disk, by which a change is recognised.
+/// Detects new register writes by remembering the last version written to each node's disk.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct Written {
     last: Vec<Option<Held>>,

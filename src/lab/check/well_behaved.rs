@@ -4,7 +4,8 @@ use super::Property;
 use crate::model::{PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Reports the [defect](crate::model::Inspection::defect) of a node whose code runs under guard.
+/// Reports a [defect](crate::model::Inspection::defect), such as a panic or an infinite loop, that was caught in a
+/// node's code.
 #[derive(Clone, Debug, Default, Hash)]
 #[non_exhaustive]
 pub struct WellBehaved;

@@ -3,44 +3,44 @@
 use crate::model::{NodeId, Op};
 use crate::sim::MessageName;
 
-/// An event, described for people and for replaying it in the simulator.
+/// An event on an explored path, in a form that can be displayed or replayed in the simulator.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Choice {
     /// A message arrives.
     Deliver {
-        /// The message.
+        /// The message that arrives.
         message: MessageName,
     },
     /// A message is lost.
     Lose {
-        /// The message.
+        /// The message that is lost.
         message: MessageName,
     },
     /// A message is duplicated: it will arrive twice.
     Duplicate {
-        /// The message; the copy has the same name.
+        /// The message that is duplicated. The copy has the same name.
         message: MessageName,
     },
-    /// A timer runs out.
+    /// A timer fires.
     Timeout {
-        /// The node.
+        /// The node whose timer fires.
         node: NodeId,
-        /// The code of the timer.
+        /// The timer's index in the protocol's list of timers.
         timer: u8,
     },
-    /// A node goes down.
+    /// A node crashes.
     Crash {
-        /// The node.
+        /// The node that crashes.
         node: NodeId,
     },
-    /// A node that is down starts again.
+    /// A crashed node restarts.
     Restart {
-        /// The node.
+        /// The node that restarts.
         node: NodeId,
     },
     /// A client makes a request.
     Request {
-        /// The node that gets it.
+        /// The node that receives the request.
         node: NodeId,
         /// The operation requested.
         op: Op,

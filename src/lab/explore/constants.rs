@@ -3,18 +3,18 @@
 use super::quorums::Quorums;
 use crate::model::Text;
 
-/// A number that a specification leaves open.
+/// A numeric parameter of a specification.
 #[derive(Clone, Copy, Debug)]
 pub struct Constant {
-    /// Its name: `acceptors`.
+    /// The constant's name, such as `acceptors`.
     pub id: &'static str,
     /// The quantity that the constant stands for.
     pub help: Text,
-    /// The smallest allowed.
+    /// The minimum value.
     pub least: u32,
-    /// The largest allowed.
+    /// The maximum value.
     pub most: u32,
-    /// The default.
+    /// The default value.
     pub default: u32,
 }
 
@@ -45,12 +45,13 @@ impl Constants {
         &self.numbers
     }
 
-    /// A quorum system, by its index in the model's list; an empty one if there is none.
+    /// Returns the quorum system at the given index in the model's list, or an empty system if the index is out of
+    /// range.
     #[must_use]
     pub fn quorums(&self, place: usize) -> Quorums {
         self.quorums.get(place).cloned().unwrap_or_default()
     }
 }
 
-/// The constant that gives the members of quorum systems.
+/// The name of the constant that sets the number of acceptors, which are the members of the quorum systems.
 pub const ACCEPTORS: &str = "acceptors";

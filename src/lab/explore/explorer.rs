@@ -9,39 +9,40 @@ use crate::model::{Lang, Text};
 /// The limits and options of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The largest amount of memory in bytes: for states, the table, and other data of the system.
+    /// The memory limit in bytes, which covers the states, the hash table and the system's own data.
     pub memory: usize,
-    /// Whether states count as equal if they differ only by a renaming of interchangeable things.
+    /// Whether to use symmetry reduction, which treats states as equal if they differ only by a permutation of
+    /// interchangeable nodes or values.
     pub symmetry: bool,
     /// Whether the search continues after a violation, in order to count all states.
     pub go_on: bool,
 }
 
 impl Default for Limits {
-    /// 512 MiB, which a page may use on most machines. The search stops at the first violation.
+    /// Stops at the first violation and allows 512 MiB, which a web page can use on most machines.
     fn default() -> Self {
         Self { memory: 512 << 20, symmetry: false, go_on: false }
     }
 }
 
-/// The progress of a search.
+/// Whether the model checker is still running, or why it stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// There are states left to visit.
     Running,
     /// All states were visited.
     Complete,
-    /// All states within the system's bounds were visited, but successors beyond them were left out. These
-    /// may still break a property.
+    /// All states within the system's bounds were visited, but some successors were outside the bounds. They might
+    /// still violate a property.
     Bounded,
-    /// A property is broken, and no shorter path breaks any.
+    /// A property is violated, and there is no shorter path to any violation.
     Violated,
     /// The next state does not fit into the memory limit. The results so far remain available.
     OutOfMemory,
 }
 
 impl Progress {
-    /// The explanation in a sentence; `{n}` in it stands for the number of successors left out.
+    /// Returns the status message, in which `{n}` is a placeholder for the number of successors outside the bounds.
     const fn sentence(self) -> Text {
         match self {
             Self::Running => text!("The search is running."),
@@ -63,14 +64,14 @@ impl Progress {
     }
 }
 
-/// The numbers counted by a search so far.
+/// The model checker's state counts and search depth so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Counts {
     /// The initial states and successors computed, including repeated ones.
     pub generated: u64,
     /// The number of different states.
     pub distinct: u64,
-    /// The number of states on the longest of all shortest paths.
+    /// The number of breadth-first levels found so far, counting the initial states as level 1.
     pub depth: u32,
     /// The number of states that were found but not visited yet.
     pub waiting: u64,
@@ -78,35 +79,35 @@ pub struct Counts {
     pub outside: u64,
 }
 
-/// The first state that breaks an [`Expect::Always`], or satisfies an [`Expect::Sometimes`].
+/// The first state that violates an [`Expect::Always`] property or satisfies an [`Expect::Sometimes`] property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// The property, by its index in the system's list.
+    /// The index of the property in the system's list.
     pub property: usize,
-    /// The number of the state.
+    /// The ID of the state in which the property was first violated or satisfied.
     pub state: u32,
 }
 
-/// A state of a path, and the action that led to it.
+/// A state on a path found by the model checker, and the action that led to that state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The action; `None` for the initial state.
+    /// The action that led to this state, or `None` for the initial state.
     pub action: Option<Action>,
-    /// The state.
+    /// The system's state, packed into 64-bit words.
     pub state: Box<[u64]>,
 }
 
-/// A search in progress.
+/// A resumable breadth-first search of a system's state space.
 pub struct Explorer {
     system: Box<dyn System>,
     limits: Limits,
     store: Store,
     next: Next,
-    /// Buffers for the state being expanded, a renaming of its successor, and the smallest renaming.
+    /// Buffers for the state being expanded, a permutation of its successor, and the smallest permutation.
     scratch: [Vec<u64>; 3],
-    /// [`Symmetry::Nothing`] if symmetry is not used.
+    /// The symmetry reduction in use, or [`Symmetry::Nothing`] if there is none.
     symmetry: Symmetry,
-    /// The first state that is not expanded yet, and the first one of the next level.
+    /// The first state that has not been expanded. `level_end` is the first state of the next level.
     cursor: u32,
     level_end: u32,
     generated: u64,
@@ -122,7 +123,7 @@ impl Explorer {
     /// Starts a search.
     ///
     /// # Errors
-    /// If symmetry is requested, and the system has none or has too many renamings.
+    /// Returns an error if symmetry reduction is requested but the system has no symmetry or too many permutations.
     ///
     /// # Panics
     /// As for [`Explorer::new`].
@@ -194,7 +195,7 @@ impl Explorer {
         self.progress
     }
 
-    /// Stores the new ones among the listed successors.
+    /// Stores the buffered successors that have not been seen before, and checks the properties on them.
     fn take(&mut self, parent: Option<u32>) {
         let Self { system, store, next, scratch, .. } = self;
         let [_, image, least] = scratch;
@@ -235,19 +236,19 @@ impl Explorer {
         self.progress
     }
 
-    /// The progress as a sentence.
+    /// Describes the status of the search.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         self.progress.sentence().get(lang).replace("{n}", &self.outside.to_string())
     }
 
-    /// The numbers counted so far.
+    /// Returns the statistics so far.
     #[must_use]
     pub fn counts(&self) -> Counts {
         Counts {
             generated: self.generated,
             distinct: self.store.len().into(),
-            // A level that was found but not begun is part of the depth.
+            // A level counts towards the depth as soon as one of its states is found.
             depth: self.depth + u32::from(self.store.len() > self.level_end),
             waiting: (self.store.len() - self.cursor).into(),
             outside: self.outside,
@@ -260,7 +261,7 @@ impl Explorer {
         self.store.bytes() + self.next.bytes() + self.system.bytes()
     }
 
-    /// Whether states count as equal if they differ only by a renaming of interchangeable things.
+    /// Returns whether symmetry reduction is in use.
     #[must_use]
     pub const fn symmetry(&self) -> bool {
         match self.symmetry {
@@ -281,14 +282,14 @@ impl Explorer {
         self.system.properties()
     }
 
-    /// For each property that was broken (or, for [`Expect::Sometimes`], satisfied), the first such state, in
-    /// the order in which they were found.
+    /// Returns the first state that violated each property (or satisfied it, for [`Expect::Sometimes`]), in order
+    /// of discovery.
     #[must_use]
     pub fn found(&self) -> &[Found] {
         &self.found
     }
 
-    /// The first state found in which a property is broken.
+    /// Returns the first state found that violates a property.
     #[must_use]
     pub fn violation(&self) -> Option<Found> {
         self.found.iter().copied().find(|found| self.expects_always >> found.property & 1 == 1)
@@ -296,8 +297,8 @@ impl Explorer {
 
     /// A shortest path from an initial state to this state; empty if there is no such state.
     ///
-    /// With symmetry, a stored state stands for all its renamings. The path is therefore computed again, so
-    /// that each step is one that the system can really take.
+    /// With symmetry reduction, a stored state represents all of its permutations. The path is therefore
+    /// recomputed, so that each step is a real transition of the system.
     pub fn path(&mut self, state: u32) -> Vec<Step> {
         if state >= self.store.len() {
             return Vec::new();
@@ -359,8 +360,8 @@ impl std::fmt::Debug for Explorer {
     }
 }
 
-/// Writes the state that stands for all renamings of this one into `least`. Returns false
-/// if symmetry is not used.
+/// Writes the canonical representative of a state's permutations to `least`. Returns false if symmetry reduction is
+/// not in use.
 fn canonical(
     system: &dyn System,
     symmetry: Symmetry,

@@ -1,12 +1,12 @@
-//! The places of variables in the words of a state.
+//! Packs a specification's variables into bit fields within the 64-bit words of a state.
 
-/// Assigns places to variables.
+/// Allocates bit fields for variables.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Layout {
     bits: usize,
 }
 
-/// The place of a number in a state.
+/// The location of a variable in a packed state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Field {
     word: u32,
@@ -16,7 +16,7 @@ pub(super) struct Field {
 }
 
 impl Layout {
-    /// Reserves a place for a number from 0 to `most`. It never spans two words.
+    /// Allocates a field for a number from 0 to `max`. A field never spans two words.
     pub(super) fn field(&mut self, most: u64) -> Field {
         let width = (u64::BITS - most.leading_zeros()).max(1) as usize;
         if self.bits % 64 + width > 64 {
@@ -27,12 +27,12 @@ impl Layout {
         Field { word, shift, mask: u64::MAX >> (64 - width) << shift }
     }
 
-    /// Reserves places for `count` such numbers.
+    /// Allocates `count` fields, each for a number from 0 to `max`.
     pub(super) fn fields(&mut self, count: usize, most: u64) -> Vec<Field> {
         (0..count).map(|_| self.field(most)).collect()
     }
 
-    /// The number of words in a state.
+    /// Returns the number of 64-bit words in a packed state.
     pub(super) fn words(self) -> usize {
         self.bits.div_ceil(64).max(1)
     }
@@ -44,7 +44,7 @@ impl Field {
         (state[self.word as usize] & self.mask) >> self.shift
     }
 
-    /// Whether the number is not 0.
+    /// Returns whether the field is non-zero in `state`.
     #[inline]
     pub(super) fn is_set(self, state: &[u64]) -> bool {
         state[self.word as usize] & self.mask != 0

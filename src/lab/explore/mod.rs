@@ -1,22 +1,22 @@
-//! Exhaustive search: visits all states that a system can reach, breadth-first.
+//! A model checker, which visits every reachable state of a system in breadth-first order.
 //!
 //! # Problem
 //!
-//! A simulation shows a single run, and random search shows many. Neither can prove that *no* run
-//! breaks a property. For a small configuration, all runs can be examined, because different runs pass
-//! through the same states.
+//! A simulation tests one run, and a random search tests many, but neither can prove that *no* run violates a
+//! property. For a small configuration, all runs can be covered, because different runs pass through the same
+//! states.
 //!
 //! # Idea
 //!
-//! A [`System`] defines its initial states, the successors of a state, and the properties that a state
-//! breaks. The [`Explorer`] visits each state once, level by level, so the first violation found is a
-//! shortest one. A state consists of a few 64-bit words whose meaning only its system knows. So the search is
-//! compiled only once for all systems.
+//! A [`System`] defines its initial states, the successors of a state, and the properties that a state violates.
+//! The [`Explorer`] visits each state once, level by level, so the first counterexample that it finds is a shortest
+//! one. A state is a few 64-bit words that only its system interprets, so the search is compiled only once for all
+//! systems.
 //!
-//! There are two kinds of systems. The first are specifications ([`MODELS`]), transcribed from published TLA+
-//! modules or written for comparison. The second is any [`Protocol`](crate::model::Protocol) in a bounded
-//! environment ([`Bounded`]): the same code that the simulator runs, with every order of deliveries and every
-//! loss, duplicate, crash and time-out within fixed limits.
+//! There are two kinds of systems. Specifications ([`MODELS`]) are transcribed from published TLA+ modules or
+//! written for comparison. A bounded environment ([`Bounded`]) runs any [`Protocol`](crate::model::Protocol), using
+//! the same code as the simulator. It tries every order of deliveries, and every loss, duplicate, crash and timeout
+//! within fixed bounds.
 //!
 //! # How it counts
 //!

@@ -1,4 +1,4 @@
-//! The notation of a specification's constants: `acceptors=3,values=2,ballots=2`.
+//! Parses a specification's constants from text such as `acceptors=3,values=2,ballots=2`.
 
 use super::constants::{ACCEPTORS, Constant, Constants};
 use super::models::Model;
@@ -6,16 +6,16 @@ use super::quorums::Quorums;
 use super::refusal::Refusal;
 
 impl Constants {
-    /// Reads constants. `text` has the form `name=value` with commas in between. `systems` are quorum
-    /// systems as lists of sets: `{{a1,a2},{a3}}` applies to all quorums of the model, `q1={{a1}}` only
-    /// to those with this name.
+    /// Parses constants. `text` is a comma-separated list of `name=value` pairs. Each item in `systems` is a quorum
+    /// system written as a set of sets. `{{a1,a2},{a3}}` applies to all of the model's quorum systems, and
+    /// `q1={{a1}}` only to the one named `q1`.
     ///
-    /// Missing values have their defaults: one vote each, and majorities. `weights=3:1:1:1` sets the votes,
-    /// and `q1=4`, with the name of the quorums, sets the votes that they need.
+    /// Omitted values use their defaults, which are one vote per acceptor and majority quorums. `weights=3:1:1:1`
+    /// sets the votes, and `q1=4` sets the threshold of the quorum system `q1`.
     ///
-    /// The notation of TLC's models is accepted as well: `Acceptor=4 Ballot=0..1 Quorum={{a1,a2},{a3,a4}}`.
-    /// So names can be in upper or lower case, singular or plural; a set or a range stands for the number of
-    /// its elements; and quorum systems can be among the constants.
+    /// TLC's model notation is also accepted, as in `Acceptor=4 Ballot=0..1 Quorum={{a1,a2},{a3,a4}}`. Names are
+    /// case-insensitive and can be singular or plural. A set or range stands for its number of elements, and quorum
+    /// systems can appear among the constants.
     ///
     /// ```
     /// use quorate_lab::explore::{Constants, model};
@@ -26,7 +26,7 @@ impl Constants {
     /// ```
     ///
     /// # Errors
-    /// If the text is not valid. The error names the mistake.
+    /// Returns an error that describes the problem if the text is invalid.
     pub fn read(model: &Model, text: &str, systems: &[&str]) -> Result<Self, Refusal> {
         let mut numbers: Vec<(&'static str, u32)> =
             model.constants.iter().map(|constant| (constant.id, constant.default)).collect();
@@ -100,7 +100,7 @@ impl Constants {
     }
 }
 
-/// Refuses two quorum systems for the same quorums, and two that apply to all.
+/// Returns an error if two quorum systems have the same name or are both unnamed.
 fn once(model: &Model, systems: &[&str]) -> Result<(), Refusal> {
     let name = |system: &&str| system.split_once('=').map_or("", |(name, _)| name.trim()).to_owned();
     let names: Vec<String> = systems.iter().map(name).collect();
@@ -113,7 +113,7 @@ fn once(model: &Model, systems: &[&str]) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The constants in a text. They are separated by commas or spaces outside of braces.
+/// Splits text into assignments at commas and whitespace outside braces.
 fn parts(text: &str) -> impl Iterator<Item = &str> {
     let mut depth = 0i32;
     let between = move |c: char| {
@@ -123,13 +123,13 @@ fn parts(text: &str) -> impl Iterator<Item = &str> {
     text.split(between).map(str::trim).filter(|part| !part.is_empty())
 }
 
-/// Whether two names are equal, apart from upper and lower case, and singular and plural.
+/// Returns whether two names are equal, ignoring case and a plural "s".
 fn alike(one: &str, other: &str) -> bool {
     let bare = |name: &str| name.strip_suffix(['s', 'S']).unwrap_or(name).to_ascii_lowercase();
     one == other || bare(one) == bare(other)
 }
 
-/// A number, or the number of elements in a range `0..2` or a set `{v1,v2}`.
+/// Parses a number, or counts the elements of a range such as `0..2` or a set such as `{v1,v2}`.
 fn count(text: &str) -> Option<u32> {
     if let Some((from, to)) = text.split_once("..") {
         let (from, to): (u32, u32) = (from.trim().parse().ok()?, to.trim().parse().ok()?);

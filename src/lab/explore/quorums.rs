@@ -6,15 +6,15 @@ use std::fmt;
 /// The largest number of sets in a quorum system.
 pub const SETS_MAX: usize = 64;
 
-/// Sets of acceptors, each as a bit mask, in ascending order. They need not meet: whether a protocol is safe
-/// with them is the question of the search.
+/// A quorum system, stored as a sorted list of bit masks of acceptors. The quorums need not overlap, because the
+/// search determines whether the protocol is safe with them.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Quorums {
     sets: Vec<u32>,
 }
 
 impl Quorums {
-    /// The minimal sets with a weight of at least `threshold`: no member can be left out.
+    /// Builds the quorum system of all minimal sets whose total weight is at least `threshold`.
     ///
     /// # Errors
     /// If there is no such set, or there are more than [`SETS_MAX`].
@@ -32,12 +32,12 @@ impl Quorums {
     /// All minimal majorities.
     ///
     /// # Errors
-    /// If there are more than [`SETS_MAX`].
+    /// Returns an error if there are more than [`SETS_MAX`] majorities.
     pub fn majorities(acceptors: usize) -> Result<Self, Refusal> {
         Self::weighted(&vec![1; acceptors], acceptors as u32 / 2 + 1)
     }
 
-    /// Reads sets in the notation `{{a1,a2},{a3,a4}}`.
+    /// Parses a quorum system written as `{{a1,a2},{a3,a4}}`.
     ///
     /// # Errors
     /// If the notation is wrong, or an acceptor's number exceeds `acceptors`.
@@ -70,13 +70,13 @@ impl Quorums {
         }
     }
 
-    /// The sets.
+    /// Returns the quorums as bit masks of acceptors.
     #[must_use]
     pub fn sets(&self) -> &[u32] {
         &self.sets
     }
 
-    /// Whether a set contains a quorum.
+    /// Returns whether the acceptors in the bit mask `set` include a quorum.
     #[must_use]
     pub fn within(&self, set: u32) -> bool {
         self.sets.iter().any(|quorum| quorum & !set == 0)
@@ -99,7 +99,7 @@ impl Quorums {
     }
 }
 
-/// The notation that [`Quorums::parse`] reads.
+/// Formats the quorum system in the notation that [`Quorums::parse`] accepts.
 impl fmt::Display for Quorums {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("{")?;

@@ -1,71 +1,71 @@
-//! The reasons why an exploration cannot begin.
+//! Errors that prevent an exploration from starting.
 
 /// The reason why a model cannot be explored with the given constants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
     /// There is no model with this name.
     Model {
-        /// The name given.
+        /// The unknown model name.
         name: String,
     },
     /// The model has no such constant.
     Unknown {
-        /// The name given.
+        /// The unknown constant's name.
         name: String,
-        /// The constants of the model.
+        /// A comma-separated list of the constants that the model accepts.
         known: String,
     },
-    /// A value is given more than once.
+    /// A quorum system is specified more than once.
     Twice {
-        /// The name of the value.
+        /// The name of the repeated quorum system.
         name: String,
     },
-    /// A constant is missing its number, or the number is not allowed.
+    /// A constant's value is missing, malformed or out of range.
     Number {
         /// The name of the constant.
         name: String,
-        /// The smallest allowed.
+        /// The minimum value allowed.
         least: u32,
-        /// The largest allowed.
+        /// The maximum value allowed.
         most: u32,
-        /// The text given.
+        /// The invalid value, as the user wrote it.
         found: String,
     },
-    /// The weights cannot be read, or do not match the number of acceptors.
+    /// The weights cannot be parsed, or do not match the number of acceptors.
     Weights {
-        /// The text given.
+        /// The invalid list of weights.
         found: String,
-        /// The largest number of weights.
+        /// The maximum number of weights.
         most: u32,
     },
-    /// The quorum system cannot be read.
+    /// The quorum system cannot be parsed.
     Quorums {
-        /// The text given.
+        /// The text that could not be parsed as a quorum system.
         text: String,
         /// The number of acceptors.
         acceptors: usize,
     },
     /// The constants belong to another model.
     Other {
-        /// The model they belong to.
+        /// The model that the constants belong to.
         theirs: &'static str,
-        /// The model they were used for.
+        /// The model that the constants were passed to.
         own: &'static str,
     },
     /// The threshold exceeds the total weight.
     NoQuorum,
-    /// There are more renamings than can be tried.
+    /// Symmetry reduction would need too many permutations per state.
     Renamings {
-        /// The number of renamings.
+        /// The number of permutations needed.
         many: u64,
-        /// The largest number that is tried.
+        /// The maximum number of permutations supported.
         most: u64,
     },
     /// Symmetry was requested, but nothing in the system is interchangeable.
     NoSymmetry,
     /// The quorum system has too many sets.
     ManyQuorums {
-        /// The number of sets.
+        /// The number of quorums in the rejected system.
         many: usize,
     },
 }

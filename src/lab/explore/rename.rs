@@ -1,12 +1,13 @@
-//! Permutations of constants that a specification treats alike.
+//! Symmetry reduction, based on permutations of a specification's interchangeable constants.
 
 use super::layout::Field;
 use super::system::Symmetry;
 
-/// The largest number of renamings that are tried for each state: 7!.
+/// The maximum number of permutations tried for each state, which is 7 factorial.
 pub(super) const RENAMINGS_MAX: usize = 5_040;
 
-/// All permutations of `0..count`, the identity first; `None` if there are more than [`RENAMINGS_MAX`].
+/// Returns all permutations of `0..count`, starting with the identity, or `None` if there are more than
+/// [`PERMUTATIONS_MAX`].
 pub(super) fn permutations(count: usize) -> Option<Vec<Vec<u8>>> {
     let many =
         (1..=count).try_fold(1usize, |all, n| all.checked_mul(n).filter(|all| *all <= RENAMINGS_MAX))?;
@@ -28,17 +29,16 @@ pub(super) fn permutations(count: usize) -> Option<Vec<Vec<u8>>> {
     Some(list)
 }
 
-/// Renamings of two kinds of constants at once: acceptors and values.
+/// The combined permutations of two kinds of constants, such as acceptors and values.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Renamings {
     pairs: Vec<(Vec<u8>, Vec<u8>)>,
-    /// The number of renamings, if there are too many to list.
+    /// The number of permutations, if there are too many to list.
     too_many: Option<u64>,
 }
 
 impl Renamings {
-    /// All combinations of a permutation of the first kind that `keeps` accepts with a
-    /// permutation of the second kind.
+    /// Combines each permutation of `first` items that satisfies `is_allowed` with each permutation of `second` items.
     pub(super) fn new(first: usize, second: usize, keeps: impl Fn(&[u8]) -> bool) -> Self {
         let (Some(mut firsts), Some(seconds)) = (permutations(first), permutations(second)) else {
             let all = factorial(first).saturating_mul(factorial(second));
@@ -70,8 +70,8 @@ fn factorial(n: usize) -> u64 {
     (1..=n as u64).fold(1, u64::saturating_mul)
 }
 
-/// Writes the state with its interchangeable things sorted to `out`, so that the result does not depend on
-/// their names. `variables` are all variables about these things, each with one field per thing.
+/// Writes a canonical form of `state` to `out` by sorting its interchangeable processes. `variables` must list all
+/// per-process variables, each with one field per process.
 pub(super) fn sorted<const N: usize>(variables: [&[Field]; N], state: &[u64], out: &mut [u64]) {
     out.copy_from_slice(state);
     let things = variables.first().map_or(0, |fields| fields.len());

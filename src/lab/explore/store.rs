@@ -1,14 +1,14 @@
-//! The states found so far, stored in the order in which they were found, with a hash table for finding them.
+//! Stores the explored states in order of discovery, with a hash table for lookups.
 
 /// The number of states in a block. Memory grows by whole blocks, so states are never copied.
 const BLOCK: usize = 1 << 13;
 
-/// Stands for no state.
+/// The parent ID of an initial state.
 const NONE: u32 = u32::MAX;
 
 /// The result of adding a state.
 pub(super) enum Put {
-    /// The state is new, and has this number.
+    /// The state is new, and was given this ID.
     New(u32),
     /// The state was stored before.
     Known,
@@ -16,16 +16,16 @@ pub(super) enum Put {
     Full,
 }
 
-/// States with the same number of words, each with the number of the state from which it was first reached.
+/// A set of fixed-width states, each with the ID of the state from which it was first reached.
 #[derive(Debug)]
 pub(super) struct Store {
     width: usize,
     blocks: Vec<Vec<u64>>,
     parents: Vec<Vec<u32>>,
     len: u32,
-    /// A hash table with open addressing and linear probing. An entry has the number of a state and 32
-    /// bits of its hash, so that few other states are compared, and none when the table grows.
-    /// `u64::MAX` is an empty entry.
+    /// An open-addressing hash table with linear probing. Each entry holds a state's ID and 32 bits of its hash, or
+    /// `u64::MAX` if it is empty. Storing the hash avoids most state comparisons, and lets the table grow without
+    /// reading any states.
     table: Vec<u64>,
 }
 
@@ -48,7 +48,7 @@ const fn home(hash: u64, size: usize) -> usize {
     (hash >> (u64::BITS - size.trailing_zeros())) as usize
 }
 
-/// Whether two states are equal. Short states, which most are, need no function call.
+/// Returns whether two states are equal. Most states are short, and are compared inline.
 #[inline]
 fn same(one: &[u64], other: &[u64]) -> bool {
     match (one, other) {
@@ -59,7 +59,7 @@ fn same(one: &[u64], other: &[u64]) -> bool {
     }
 }
 
-/// Appends a state to a list. Short states need no function call.
+/// Appends a state's words to a vector. Short states are copied inline.
 #[inline]
 pub(super) fn append(list: &mut Vec<u64>, state: &[u64]) {
     match *state {
@@ -90,12 +90,12 @@ impl Store {
         (parent != NONE).then_some(parent)
     }
 
-    /// The number of a state, if it is stored.
+    /// Returns the ID of a state, if it is stored.
     pub(super) fn find(&self, state: &[u64]) -> Option<u32> {
         self.probe(state, hash(state)).ok()
     }
 
-    /// Returns the number of a stored state, or else the empty position of the table where it belongs.
+    /// Returns the ID of a stored state, or else the index of the empty table entry where it belongs.
     #[inline]
     fn probe(&self, state: &[u64], hash: u64) -> Result<u32, usize> {
         let mut at = home(hash, self.table.len());
@@ -109,8 +109,7 @@ impl Store {
         Err(at)
     }
 
-    /// Adds a state. `room` is the number of bytes that may still be allocated; if it is 0,
-    /// no new state is stored.
+    /// Adds a state, allocating at most `bytes_available` bytes. If that is 0, no new state is stored.
     #[inline(always)]
     pub(super) fn put(&mut self, state: &[u64], parent: Option<u32>, room: usize) -> Put {
         let crowded = (self.len as usize + 2) * 4 > self.table.len() * 3 && !self.grow(room);

@@ -4,24 +4,24 @@ use super::choice::Choice;
 use super::store::append;
 use crate::model::{Lang, PropertyWord};
 
-/// An action of a system, packed in a way that only the system knows.
+/// An action of a system, in a system-specific encoding.
 pub type Action = u64;
 
-/// The requirement of a property.
+/// Whether a property must hold in all reachable states or in at least one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expect {
-    /// All reachable states must satisfy it.
+    /// Every reachable state must satisfy the property.
     Always,
-    /// Some reachable state satisfies it, which shows that the search gets there.
+    /// At least one reachable state should satisfy the property, which shows that the search covers that case.
     Sometimes,
 }
 
-/// A property of states, with its requirement.
+/// A property that the explorer evaluates in each state.
 #[derive(Clone, Copy, Debug)]
 pub struct Property {
-    /// The requirement.
+    /// Whether the property must hold in all states or in at least one.
     pub expect: Expect,
-    /// The names of the property.
+    /// The property's name and description.
     pub word: &'static PropertyWord,
 }
 
@@ -39,23 +39,24 @@ impl Property {
     }
 }
 
-/// The largest number of properties of a system, because each one has a bit.
+/// The maximum number of properties in a system, because their results are stored in a bit mask.
 pub const PROPERTIES_MAX: usize = 32;
 
-/// The method by which states count as equal if they differ only by names.
+/// How a system canonicalises its states for symmetry reduction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symmetry {
     /// Nothing is interchangeable.
     Nothing,
-    /// This number of renamings is tried, and the smallest state stands for all: see [`System::renamed`].
+    /// The explorer tries this many permutations, and the smallest resulting state represents them all. See
+    /// [`System::renamed`].
     Tried(usize),
-    /// Interchangeable things are sorted: see [`System::sorted`].
+    /// The system sorts its interchangeable processes. See [`System::sorted`].
     Sorted,
-    /// There are more renamings than can be tried.
+    /// There are too many permutations to try.
     TooMany {
-        /// The number of renamings.
+        /// The number of permutations needed.
         many: u64,
-        /// The largest number that is tried.
+        /// The maximum number of permutations supported.
         most: u64,
     },
 }
@@ -65,7 +66,7 @@ pub enum Symmetry {
 /// Two states are equal if their words are. Successors are visited in the order in which they are given. This
 /// order decides which of several shortest violations is found, so it must depend only on the state.
 pub trait System {
-    /// The number of words in a state; at least 1.
+    /// Returns the number of 64-bit words in a packed state, which is at least 1.
     fn width(&self) -> usize;
 
     /// Lists the initial states.
@@ -77,22 +78,23 @@ pub trait System {
     /// The properties to check; at most [`PROPERTIES_MAX`].
     fn properties(&self) -> &[Property];
 
-    /// The results of the properties in a state, a bit for each index. A bit is set if the state breaks an
-    /// [`Expect::Always`], or satisfies an [`Expect::Sometimes`].
+    /// Evaluates the properties in a state and returns a mask with one bit per property. A bit is set if the state
+    /// violates an [`Expect::Always`] property or satisfies an [`Expect::Sometimes`] property.
     fn noted(&mut self, state: &[u64]) -> u32;
 
-    /// The method to use if symmetry is requested.
+    /// Returns the method to use if symmetry reduction is requested.
     fn symmetry(&self) -> Symmetry {
         Symmetry::Nothing
     }
 
-    /// Writes the state after a renaming to `out`. Renaming 0 changes nothing.
+    /// Applies the permutation with the given index to `state`, and writes the result to `out`. Permutation 0 is
+    /// the identity.
     fn renamed(&self, _which: usize, state: &[u64], out: &mut [u64]) {
         out.copy_from_slice(state);
     }
 
-    /// Writes the state with its interchangeable things sorted to `out`. The result is equal for all states
-    /// that differ only by their names.
+    /// Sorts the interchangeable processes in `state`, and writes the result to `out`. States that differ only by a
+    /// permutation of these processes give the same result.
     fn sorted(&self, state: &[u64], out: &mut [u64]) {
         out.copy_from_slice(state);
     }
@@ -115,7 +117,7 @@ pub trait System {
     }
 }
 
-/// The successors of a state while they are being listed.
+/// A buffer to which a system adds the successors of a state.
 #[derive(Debug, Default)]
 pub struct Next {
     width: usize,
@@ -137,8 +139,7 @@ impl Next {
         self.steps(action, from, 1)
     }
 
-    /// Adds a successor that counts as computed `times` times, once for each way in which
-    /// the action is enabled.
+    /// Adds a successor and counts it as generated `times` times, once for each way in which the action is enabled.
     pub fn steps(&mut self, action: Action, from: &[u64], times: u64) -> &mut [u64] {
         self.generated += times;
         self.actions.push(action);
@@ -153,7 +154,7 @@ impl Next {
         self.outside += 1;
     }
 
-    /// The number of successors that were computed but not stored.
+    /// Returns the number of successors that were skipped because they are outside the bounds.
     pub(super) const fn left_out(&self) -> u64 {
         self.outside
     }

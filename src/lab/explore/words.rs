@@ -1,4 +1,4 @@
-//! Refusals as sentences, which name the models and limits that exist.
+//! Messages for exploration errors, which list the available models and limits.
 
 use super::models::MODELS;
 use super::quorums::SETS_MAX;
@@ -8,7 +8,7 @@ use crate::quorum::WEIGHT_MAX;
 use std::fmt;
 
 impl Refusal {
-    /// The reason as a sentence.
+    /// Returns the error message in the given language.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         match self {

@@ -10,8 +10,8 @@ pub const VERSIONS_KEPT: u32 = 16;
 
 /// A map of registers that applies each request at most once.
 ///
-/// Every command that changes the store creates a *version* of all of it, numbered from 1. A snapshot read
-/// names a version, and is answered as if nothing had happened since.
+/// Every command that changes the store creates a new *version* of the whole store, numbered from 1. A snapshot
+/// read specifies a version and ignores all later changes.
 ///
 /// ```
 /// use quorate_lab::machines::Kv;
@@ -31,19 +31,18 @@ pub struct Kv {
     registers: BTreeMap<Key, Value>,
     /// The number of commands that have changed the store.
     version: u32,
-    /// The values that were overwritten after the watermark, in the order of the versions.
+    /// The register values that recent versions of the store overwrote, oldest first. They are kept for snapshot reads.
     old: VecDeque<Old>,
     applied: Sessions,
-    /// The applied compare-and-sets that found another value.
+    /// The compare-and-set requests that failed because the register did not hold the expected value.
     differed: Sessions,
 }
 
-/// The value that a register held before a version.
+/// A previous value of a register, kept for snapshot reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Old {
     key: Key,
     value: Option<Value>,
-    /// The version that overwrote it.
     until: u32,
 }
 
@@ -81,7 +80,7 @@ impl Kv {
         }
     }
 
-    /// The answer to a read; `None` for other operations.
+    /// Executes a read, or returns `None` if `op` is not a read.
     #[must_use]
     pub fn read(&self, op: Op) -> Option<Outcome> {
         match op {
@@ -103,7 +102,7 @@ impl Kv {
         }
     }
 
-    /// Records that a request was applied elsewhere.
+    /// Marks a request as applied without executing it, so that a retry has no effect.
     pub fn note(&mut self, request: RequestId) {
         self.applied.insert(request);
     }
@@ -116,7 +115,7 @@ impl Kv {
             Some(register) => Some(std::mem::replace(register, value)),
             None => self.registers.insert(key, value),
         };
-        // Each version has one old value, so the oldest falls below the watermark now.
+        // Each version overwrites exactly one value, so the oldest value has just fallen below the watermark.
         if self.old.len() == VERSIONS_KEPT as usize {
             self.old.pop_front();
         }
@@ -130,13 +129,13 @@ impl Kv {
         self.registers.get(&key).copied()
     }
 
-    /// The value of a register in a version; `None` if the version has been dropped or does not exist yet.
+    /// Returns a register's value as of `version`, or `None` if that version has been dropped or does not exist yet.
     #[must_use]
     pub fn get_at(&self, key: Key, version: u32) -> Option<Option<Value>> {
         if version < self.watermark() || version > self.version {
             return None;
         }
-        // The first value that was overwritten after this version is the one that the register held in it.
+        // The register's value in this version is the first value that was overwritten afterwards.
         let old = self.old.iter().find(|old| old.key == key && old.until > version);
         Some(old.map_or_else(|| self.get(key), |old| old.value))
     }
@@ -153,8 +152,7 @@ impl Kv {
         self.version.saturating_sub(VERSIONS_KEPT)
     }
 
-    /// All registers that were written, each with its value, and the version that set it
-    /// if this is still known.
+    /// Returns the key and value of each written register, and the version that wrote it if that is still known.
     pub fn registers(&self) -> impl Iterator<Item = (Key, Value, Option<u32>)> + '_ {
         self.registers.iter().map(|(key, value)| {
             let written = self.old.iter().rfind(|old| old.key == *key).map(|old| old.until);
@@ -173,7 +171,7 @@ impl Kv {
         if self.differed.contains(request) { Outcome::Differs } else { Outcome::Done }
     }
 
-    /// The answer to a retry, if the request was applied before. `None` for a read, which is
+    /// Returns the response to a retried request that was already applied. Returns `None` for a read, which is
     /// executed again instead.
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {

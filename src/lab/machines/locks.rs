@@ -1,4 +1,4 @@
-//! Locks with leases and fencing tokens, measured by a clock in the log.
+//! A lock service with leases and fencing tokens. Leases expire according to timestamps in the replicated log.
 //!
 //! A replica must not use its own clock to decide anything, because replicas apply the same command at
 //! different times. Instead, a leader puts the time into the log ([`Op::Clock`]) before a command that needs
@@ -8,10 +8,10 @@ use super::Sessions;
 use crate::model::{ClientId, Command, Key, Op, Outcome, RequestId, Span};
 use std::collections::BTreeMap;
 
-/// A lock service. Each grant of a lock has a token that is higher by one than the token of the grant before.
+/// A lock service. Each time a lock is granted, its fencing token increases by one.
 ///
-/// A client that already holds the lock gets a new token too: it may have restarted, and messages from before
-/// the restart must have a token of their own. A grant is renewed only if the client names its token.
+/// A client that already holds the lock also gets a new token, because it may have restarted, and its messages from
+/// before the restart must be distinguishable. To renew a lease, the client must present its token.
 ///
 /// ```
 /// use quorate_lab::machines::Locks;
@@ -34,27 +34,27 @@ pub struct Locks {
     first: u32,
     careless: bool,
     same_token: bool,
-    /// The latest time in the log, in ms.
+    /// The latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
     clock_ms: u32,
     locks: BTreeMap<Key, Lock>,
     applied: Sessions,
-    /// The applied requests that were refused, because the lock was held, or not held by the client.
+    /// The requests that were rejected because the lock was taken, or because the client was not its holder.
     refused: Sessions,
-    /// The token of each grant, so that a retry gets the same answer however late it comes.
+    /// The token granted to each request, so that even a very late retry gets the same response.
     granted: BTreeMap<RequestId, u32>,
 }
 
 /// The state of a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Lock {
-    /// The token of the last grant.
+    /// The most recently granted fencing token.
     pub token: u32,
-    /// The client that holds it, unless the lease is over.
+    /// The client that holds the lock, unless the lease has expired.
     pub holder: Option<ClientId>,
-    /// The end of the lease, by the time in the log, in ms.
+    /// The lease's expiry time in ms, measured by the timestamps in the log.
     pub until_ms: u32,
-    /// The client that was granted the lock last, and its latest request about it. An earlier request of this
-    /// client that arrives later is refused.
+    /// The latest request for this lock from its most recent holder. If an older request from that client arrives
+    /// afterwards, it is rejected.
     last: RequestId,
 }
 
@@ -71,7 +71,7 @@ impl Locks {
         12 * self.locks.len() as u32 + 10 * self.granted.len() as u32 + self.refused.bytes()
     }
 
-    /// Locks with leases of this length; the first token of each lock is `first`.
+    /// Creates a lock service with the given lease duration. Each lock's tokens start at `first`.
     #[must_use]
     pub fn new(lease: Span, first: u32) -> Self {
         Self {
@@ -87,8 +87,8 @@ impl Locks {
         }
     }
 
-    /// Adds mistakes: a `careless` service lets anybody release a lock; with `same_token`, a holder that asks
-    /// for its lock again gets the same token.
+    /// Enables deliberate bugs. With `careless`, any client can release a lock. With `same_token`, a holder that
+    /// acquires its lock again gets the same token.
     #[must_use]
     pub const fn mistaken(mut self, careless: bool, same_token: bool) -> Self {
         (self.careless, self.same_token) = (careless, same_token);
@@ -141,7 +141,7 @@ impl Locks {
         Outcome::Granted(lock.token)
     }
 
-    /// Renews a lease. It must not be over, and only its holder can renew it.
+    /// Renews a lease, unless it has expired or the client is not its holder.
     fn prolong(&mut self, request: RequestId, key: Key, token: u32) -> Outcome {
         match self.locks.get_mut(&key) {
             Some(lock) if lock.is_of(request.client, token) && self.clock_ms < lock.until_ms => {
@@ -182,14 +182,14 @@ impl Locks {
         }
     }
 
-    /// The answer to a retry, if the request was applied before.
+    /// Returns the response to a retried request, or `None` if the request has not been applied.
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changes = matches!(op, Op::Acquire { .. } | Op::Prolong { .. } | Op::Release { .. });
         (changes && self.applied.contains(request)).then(|| self.before(request, op))
     }
 
-    /// The latest time in the log, in ms.
+    /// Returns the latest leader timestamp applied from the replicated log, in ms. Leases expire by this clock.
     #[must_use]
     pub const fn clock_ms(&self) -> u32 {
         self.clock_ms
@@ -206,13 +206,13 @@ impl Locks {
         self.locks.get(&key).copied()
     }
 
-    /// Whether a lock is held, by the time in the log.
+    /// Whether the lock has a holder whose lease has not expired as of the latest timestamp in the log.
     #[must_use]
     pub const fn is_held(&self, lock: &Lock) -> bool {
         lock.holder.is_some() && self.clock_ms < lock.until_ms
     }
 
-    /// Records that a request was carried out elsewhere.
+    /// Marks a request as applied without executing it, so that a retry has no effect.
     pub fn note(&mut self, request: RequestId) {
         self.applied.insert(request);
     }

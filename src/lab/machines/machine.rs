@@ -42,7 +42,7 @@ pub enum MachineKind {
     Shard,
 }
 
-/// The set-up of a machine; it must be the same on all replicas.
+/// The configuration of a state machine, which must be the same on all replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MachineSetup {
     /// The kind of machine.
@@ -51,9 +51,9 @@ pub struct MachineSetup {
     pub lease: Span,
     /// The first fencing token of each lock.
     pub first_token: u32,
-    /// A mistake: anybody can release a lock, with any token.
+    /// A deliberate bug: any client can release a lock, with any token.
     pub careless: bool,
-    /// A mistake: a holder that asks for its lock again gets the same token.
+    /// A deliberate bug: a holder that acquires its lock again gets the same token.
     pub same_token: bool,
     /// For a shard: its number, and the number of shards.
     pub partition: Partition,
@@ -73,7 +73,7 @@ impl Default for MachineSetup {
 }
 
 impl MachineSetup {
-    /// The set-up chosen by [`MACHINE`].
+    /// Returns the configuration that the [`MACHINE`] setting selects.
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
         Self { kind: MachineKind::of(settings), ..Self::default() }
@@ -81,7 +81,8 @@ impl MachineSetup {
 }
 
 impl MachineKind {
-    /// The kind chosen by [`MACHINE`]; the store if a protocol has no such setting.
+    /// Returns the kind that the [`MACHINE`] setting selects, or the key-value store if the protocol has no such
+    /// setting.
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
         match settings.get(MACHINE.id).and_then(Offered::of) {
@@ -113,7 +114,7 @@ pub enum Machine {
     Kv(Kv),
     /// A single register, `x`.
     Register(Kv),
-    /// Locks.
+    /// A lock service with leases and fencing tokens.
     Locks(Locks),
     /// A small file system.
     Tree(Namespace),
@@ -127,7 +128,8 @@ impl Default for Machine {
     }
 }
 
-/// The state machines other than the store, which the first download of the page does without.
+/// The entry points of all state machines except the key-value store. They are loaded lazily to keep the
+/// playground's initial download small.
 struct Others {
     locks: fn(&mut Locks, &Command) -> Outcome,
     tree: fn(&mut Namespace, &Command) -> Outcome,
@@ -150,13 +152,13 @@ fn others() -> &'static Others {
 }
 
 impl Machine {
-    /// Makes all kinds of machines available in a page that is split into parts.
+    /// Registers the lazily loaded state machines. This is needed when the playground's wasm is split into parts.
     #[doc(hidden)]
     pub fn fill() {
         OTHERS.fill();
     }
 
-    /// A machine before any command.
+    /// Creates a state machine in its initial state.
     #[must_use]
     pub fn new(setup: MachineSetup) -> Self {
         match setup.kind {
@@ -190,10 +192,11 @@ impl Machine {
         outcome
     }
 
-    /// The answer to a retry; `None` if the request was not applied before.
+    /// Returns the response to a retried request, or `None` if the request has not been applied.
     ///
-    /// A read is executed again on the present state, whichever node leads now. All operations that were done
-    /// before the client first asked come before the request in the log, and so are part of the state.
+    /// A read is executed again on the current state, even if the leader has changed. This is safe because every
+    /// operation that completed before the client's first attempt precedes the request in the log, and has
+    /// therefore been applied.
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
         let changed = match self {
@@ -207,8 +210,7 @@ impl Machine {
         changed.or_else(|| self.has_applied(request).then(|| self.read(op).unwrap_or(unchanged)))
     }
 
-    /// The answer to a read, from the present state; `None` for all other operations, which have
-    /// to go through the log.
+    /// Executes a read on the current state. Returns `None` for all other operations, which must go through the log.
     #[must_use]
     pub fn read(&self, op: Op) -> Option<Outcome> {
         match self {
@@ -220,13 +222,13 @@ impl Machine {
         }
     }
 
-    /// The lock service, if the machine is one.
+    /// Returns the lock service, or `None` for other kinds of state machine.
     #[must_use]
     pub const fn locks(&self) -> Option<&Locks> {
         if let Self::Locks(locks) = self { Some(locks) } else { None }
     }
 
-    /// The shard, if the machine is one.
+    /// Returns the shard, or `None` for other kinds of state machine.
     #[must_use]
     pub const fn shard(&self) -> Option<&Shard> {
         if let Self::Shard(shard) = self { Some(shard) } else { None }
@@ -313,24 +315,23 @@ impl Machine {
     }
 }
 
-/// A leader's clock for the log. A node that becomes leader starts with a new one.
+/// Generates the timestamps that a leader appends to the log. Each new leader starts with a new clock.
 ///
-/// The clocks of different leaders need not agree, so their absolute time is not used. The time in the log
-/// continues from its present value, by the time that has passed on the leader's clock since. Until a
-/// leader gets a request for a lock, this time stands still, and leases last longer by that; they are never
-/// shorter (Burrows 2006, §2.9). A leader that has restarted may learn the present value late, because it
-/// applies its log again.
+/// Different leaders' clocks need not agree, so their absolute times are not used. Instead, the leader adds the
+/// time that has elapsed on its own clock to the log's latest timestamp. Log time stands still until the leader
+/// receives a lock request, which can lengthen leases but never shortens them (Burrows 2006, §2.9). A restarted
+/// leader may learn the latest timestamp late, because it has to reapply its log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LogClock {
-    /// The time in the log, in ms, when this leader took it over, and the leader's own clock at that moment.
+    /// The log's timestamp in ms when this leader took over, and the leader's local time at that moment.
     from: Option<(u32, LocalTime)>,
-    /// The last time that this leader has put into the log, in ms.
+    /// The latest timestamp that this leader has appended to the log.
     stamped: u32,
 }
 
 impl LogClock {
-    /// The command that the leader has to put into its log before an operation, if the operation needs the
-    /// time and time has passed.
+    /// Returns the timestamp command that the leader must append before `op`, or `None` if `op` does not depend on
+    /// the time or no time has passed.
     ///
     /// ```
     /// use quorate_lab::machines::{LogClock, Machine, MachineKind, MachineSetup};
@@ -355,8 +356,8 @@ impl LogClock {
             return Some(Command { op: Op::Clock { at }, ..Command::NOOP });
         }
         if at < stands && self.stamped < stands {
-            // An earlier leader's time was applied since. If this leader's own clock was set back instead,
-            // the time in the log waits for it.
+            // A previous leader's timestamp has been applied in the meantime. (If this leader's own clock was set
+            // back instead, log time pauses until the clock catches up.)
             self.from = Some((stands, now));
         }
         None

@@ -4,7 +4,7 @@ use super::Sessions;
 use crate::model::{Command, Op, Outcome, Path, RequestId, TreeOp, Value};
 use std::collections::BTreeMap;
 
-/// The item at a path.
+/// A file or directory in the file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Item {
     /// A directory.
@@ -13,8 +13,8 @@ pub enum Item {
     File(Option<Value>),
 }
 
-/// A tree of names that applies each request at most once. An operation that is impossible in the present
-/// tree changes nothing and is answered with [`Outcome::Differs`].
+/// A directory tree that applies each request at most once. An operation that is invalid for the current tree
+/// changes nothing and returns [`Outcome::Differs`].
 ///
 /// ```
 /// use quorate_lab::machines::Namespace;
@@ -36,7 +36,7 @@ pub struct Namespace {
     /// All items except the root, which always exists.
     items: BTreeMap<Path, Item>,
     applied: Sessions,
-    /// The applied requests that were impossible.
+    /// The requests that failed because their operation was invalid for the tree.
     differed: Sessions,
 }
 
@@ -77,7 +77,7 @@ impl Namespace {
         }
     }
 
-    /// Changes the tree, if the operation is possible. Returns whether it was.
+    /// Applies the operation to the tree if it is valid. Returns whether it succeeded.
     fn change(&mut self, op: TreeOp) -> bool {
         match op {
             TreeOp::Make(path) => self.make(path, Item::File(None)),
@@ -103,7 +103,7 @@ impl Namespace {
         room
     }
 
-    /// Moves an item with everything below it, or nothing at all.
+    /// Atomically moves an item and all its descendants. Returns whether it succeeded.
     fn rename(&mut self, from: Path, to: Path) -> bool {
         if from == Path::ROOT || !self.items.contains_key(&from) || to.is_under(from) || !self.has_room(to) {
             return false;
@@ -126,7 +126,6 @@ impl Namespace {
             })
     }
 
-    /// Whether there is nothing below the path.
     fn is_bare(&self, path: Path) -> bool {
         self.below(path).all(|(other, _)| other == path)
     }
@@ -156,7 +155,7 @@ impl Namespace {
         self.items.iter().map(|(path, item)| (*path, *item))
     }
 
-    /// The answer to a read; `None` for other operations.
+    /// Executes a read, or returns `None` if `op` is not a read.
     #[must_use]
     pub fn read(&self, op: Op) -> Option<Outcome> {
         if let Op::Tree(TreeOp::List(path)) = op { Some(self.list(path)) } else { None }
@@ -166,7 +165,7 @@ impl Namespace {
         if self.differed.contains(request) { Outcome::Differs } else { Outcome::Done }
     }
 
-    /// The answer to a retry, if the request was applied before. `None` for a read, which is
+    /// Returns the response to a retried request that was already applied. Returns `None` for a read, which is
     /// executed again instead.
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
@@ -174,7 +173,7 @@ impl Namespace {
         (changes && self.applied.contains(request)).then(|| self.before(request))
     }
 
-    /// Records that a request was carried out elsewhere.
+    /// Marks a request as applied without executing it, so that a retry has no effect.
     pub fn note(&mut self, request: RequestId) {
         self.applied.insert(request);
     }

@@ -4,8 +4,8 @@
 use crate::model::{ClientId, Index, Log, RequestId};
 use std::collections::BTreeMap;
 
-/// A set of requests. Clients number their requests, so those of a client form a few ranges of numbers,
-/// usually a single one, however long it has been active.
+/// A set of request IDs, stored as ranges of sequence numbers. Clients number their requests consecutively, so even
+/// a long-running client usually needs only one range.
 ///
 /// ```
 /// use quorate_lab::machines::Sessions;
@@ -20,8 +20,7 @@ pub struct Sessions {
     clients: BTreeMap<ClientId, Vec<Run>>,
 }
 
-/// The numbers from `first` to `last`. The ranges of a client are in order, and there is
-/// a gap between any two.
+/// An inclusive range of sequence numbers. A client's ranges are sorted, and never overlap or touch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Run {
     first: u32,
@@ -29,7 +28,7 @@ struct Run {
 }
 
 impl Sessions {
-    /// These requests, and those in a log from an index on.
+    /// Returns a copy of this set that also contains the requests in `log` from index `first` onwards.
     #[must_use]
     pub fn and_logged(&self, log: &Log, first: Index) -> Self {
         let mut all = self.clone();
@@ -43,7 +42,7 @@ impl Sessions {
     /// Adds a request. Returns whether it was new.
     #[inline]
     pub fn insert(&mut self, request: RequestId) -> bool {
-        // It is nearly always the number after the last one.
+        // Fast path: the request nearly always has the client's next sequence number.
         if let Some(run) = self.clients.get_mut(&request.client).and_then(|runs| runs.last_mut())
             && run.last.checked_add(1) == Some(request.seq)
         {

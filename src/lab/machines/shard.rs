@@ -1,10 +1,10 @@
-//! A shard of a store, which is replicated by a log of its own. It has registers, locks, and the transactions
-//! over several shards for which it is prepared.
+//! One shard of a key-value store, replicated by its own log. It holds registers, locks and prepared cross-shard
+//! transactions.
 //!
-//! A transaction over two shards is in both logs. The shard that keeps its first register is the coordinator,
-//! and its log decides: the transaction is committed if its command comes first there, and aborted if an
-//! abort comes first. In the log of the other shard, the command only prepares the transaction: the registers
-//! that it writes are locked until an entry records the outcome (Corbett et al. 2012, §4.2.1).
+//! A transaction that spans two shards appears in both logs. The shard that owns its first register is the
+//! coordinator, whose log decides the outcome: the transaction commits unless an abort precedes its command there.
+//! In the other shard's log, the command only prepares the transaction, which locks the registers that it writes
+//! until a later entry records the outcome (Corbett et al. 2012, §4.2.1).
 
 use super::Sessions;
 use crate::model::{
@@ -15,20 +15,20 @@ use crate::model::{
 /// The largest number of shards.
 pub const SHARDS_MAX: usize = 4;
 
-/// The place of a shard among all shards, and the nodes that keep it.
+/// A shard's index among all shards, and the nodes that replicate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Partition {
     /// The number of this shard, from 0.
     pub place: u8,
     /// The number of shards.
     pub count: u8,
-    /// The nodes that keep this shard.
+    /// The nodes that replicate this shard.
     pub nodes: NodeSet,
-    /// The first node of each shard. The transactions that the shard coordinates are numbered by it.
+    /// The first node of each shard. Its ID is part of the ID of every transaction that the shard coordinates.
     pub heads: [NodeId; SHARDS_MAX],
 }
 
-/// A single shard that no node keeps.
+/// A single shard with no replicas.
 impl Default for Partition {
     fn default() -> Self {
         Self { place: 0, count: 1, nodes: NodeSet::EMPTY, heads: [NodeId(0); SHARDS_MAX] }
@@ -36,13 +36,13 @@ impl Default for Partition {
 }
 
 impl Partition {
-    /// The number of the shard that keeps a register.
+    /// Returns the index of the shard that owns a register.
     #[must_use]
     pub fn owner(&self, key: Key) -> u8 {
         key.0.checked_rem(self.count).unwrap_or(0)
     }
 
-    /// The registers of this shard that an operation concerns.
+    /// Returns the keys of `op` that belong to this shard.
     #[must_use]
     pub fn local(&self, op: Op) -> [Option<Key>; 2] {
         let keys = if let Op::Pair { .. } = op { op.writes() } else { [op.key(), None] };
@@ -58,16 +58,16 @@ impl Partition {
         (first != second).then_some((first, second))
     }
 
-    /// The number of a request's transaction over two shards. It consists of the first node of the
-    /// coordinating shard and a round that counts requests without gaps. `None` if the request needs only one
-    /// shard, or there are no numbers left.
+    /// Returns the ID of a command's cross-shard transaction, or `None` if the command touches only one shard or
+    /// the IDs are exhausted. The ID consists of the coordinating shard's first node and a round that is derived
+    /// from the request ID.
     #[must_use]
     pub fn number(&self, command: &Command) -> Option<Ballot> {
         let (first, _) = self.spans(command.op)?;
         Some(Ballot::new(command.request.transaction()?, *self.heads.get(usize::from(first))?))
     }
 
-    /// The request that belongs to a transaction's number.
+    /// Returns the ID of the request that started transaction `tx`.
     #[must_use]
     pub const fn request(tx: Ballot) -> RequestId {
         let round = tx.round().saturating_sub(1);
@@ -77,14 +77,14 @@ impl Partition {
         }
     }
 
-    /// The shard that coordinates the transaction with this number.
+    /// Returns the index of the shard that coordinates transaction `tx`.
     #[must_use]
     pub fn coordinator(&self, tx: Ballot) -> Option<u8> {
         let heads = self.heads.iter().take(usize::from(self.count));
         heads.into_iter().position(|head| *head == tx.node()).map(|place| place as u8)
     }
 
-    /// Whether this shard coordinates the transaction with this number.
+    /// Whether this shard coordinates transaction `tx`.
     #[must_use]
     pub fn coordinates(&self, tx: Ballot) -> bool {
         self.coordinator(tx) == Some(self.place)
@@ -110,12 +110,12 @@ impl Partition {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shard {
     partition: Partition,
-    /// The registers that were written, in order.
+    /// The registers that have been written, sorted by key.
     stored: Vec<Stored>,
     /// The transactions that other shards coordinate, and that have not ended yet.
     prepared: Vec<Transaction>,
     applied: Sessions,
-    /// The applied compare-and-sets that found another value.
+    /// The compare-and-set requests that failed because the register did not hold the expected value.
     differed: Sessions,
     /// The transactions that were aborted.
     aborted: Sessions,
@@ -128,7 +128,7 @@ impl Shard {
         8 * self.stored.len() as u32 + open + self.differed.bytes() + self.aborted.bytes()
     }
 
-    /// A shard before any command.
+    /// Creates an empty shard.
     #[must_use]
     pub fn new(partition: Partition) -> Self {
         Self {
@@ -141,7 +141,7 @@ impl Shard {
         }
     }
 
-    /// The place of this shard among all shards.
+    /// Returns this shard's index and replicas.
     #[must_use]
     pub const fn partition(&self) -> &Partition {
         &self.partition
@@ -201,7 +201,7 @@ impl Shard {
         self.partition.local(op).into_iter().flatten().any(|key| self.holder(key).is_some())
     }
 
-    /// Sets those registers of an operation that belong to this shard.
+    /// Writes `value` to each key of `op` that belongs to this shard.
     fn write(&mut self, by: RequestId, op: Op, value: Value) -> Outcome {
         for key in self.partition.local(op).into_iter().flatten() {
             match self.stored.binary_search_by_key(&key, |stored| stored.key) {
@@ -215,8 +215,8 @@ impl Shard {
         Outcome::Done
     }
 
-    /// Ends a transaction. It is either prepared here, or coordinated here and must not begin any more. Only
-    /// the first outcome counts.
+    /// Commits or aborts a transaction that is prepared on this shard, or aborts one that this shard coordinates so
+    /// that it can no longer start. Only the first outcome counts.
     fn end(&mut self, tx: Ballot, commit: bool) -> Outcome {
         let request = Partition::request(tx);
         if let Some(place) = self.prepared.iter().position(|known| known.id == tx) {
@@ -242,7 +242,7 @@ impl Shard {
         }
     }
 
-    /// The answer to a retry, if the request was applied before. `None` for a read, which is
+    /// Returns the response to a retried request that was already applied. Returns `None` for a read, which is
     /// executed again instead.
     #[must_use]
     pub fn answer(&self, request: RequestId, op: Op) -> Option<Outcome> {
@@ -250,7 +250,7 @@ impl Shard {
         (changes && self.applied.contains(request)).then(|| self.before(request))
     }
 
-    /// The answer to a read; `None` for other operations.
+    /// Executes a read, or returns `None` if `op` is not a read.
     #[must_use]
     pub fn read(&self, op: Op) -> Option<Outcome> {
         if let Op::Read { key } = op { Some(Outcome::Value(self.get(key))) } else { None }
@@ -269,7 +269,8 @@ impl Shard {
         self.prepared.iter().find(|known| known.keys.contains(&Some(key)))
     }
 
-    /// Whether a transaction was committed or aborted here; `None` if neither is known.
+    /// Returns `true` if the transaction committed on this shard, `false` if it aborted, or `None` if its outcome
+    /// is unknown.
     #[must_use]
     pub fn outcome(&self, tx: Ballot) -> Option<bool> {
         let request = Partition::request(tx);
@@ -283,7 +284,7 @@ impl Shard {
         &self.prepared
     }
 
-    /// The registers that were written, in order.
+    /// Returns the registers that have been written, sorted by key.
     #[must_use]
     pub fn stored(&self) -> &[Stored] {
         &self.stored
@@ -295,7 +296,7 @@ impl Shard {
         &self.applied
     }
 
-    /// Records that a request was carried out elsewhere.
+    /// Marks a request as applied without executing it, so that a retry has no effect.
     pub fn note(&mut self, request: RequestId) {
         self.applied.insert(request);
     }

@@ -13,15 +13,15 @@ impl Ballot {
     const NODE_BITS: u32 = 7;
     const ROUND_MAX: u32 = u32::MAX >> Self::NODE_BITS;
 
-    /// The ballot of a proposer in a round. Rounds count from 1; a round too large for the 25 bits it has
-    /// becomes the largest one.
+    /// Creates a proposer's ballot for a round. Rounds start at 1 and are clamped to fit in 25 bits.
     #[must_use]
     pub const fn new(round: u32, node: NodeId) -> Self {
         let round = if round > Self::ROUND_MAX { Self::ROUND_MAX } else { round };
         Self(round << Self::NODE_BITS | node.0 as u32)
     }
 
-    /// The ballot that stands for a term of a scenario's first logs: that round of the first node.
+    /// Converts a term in a scenario's initial logs to a ballot. The term becomes the round, and the first node is
+    /// the proposer.
     #[must_use]
     pub const fn of_term(term: super::Term) -> Self {
         Self::new(term.0, NodeId(0))
@@ -39,13 +39,13 @@ impl Ballot {
         NodeId((self.0 & ((1 << Self::NODE_BITS) - 1)) as u8)
     }
 
-    /// The ballot packed into one word; the words have the same order as the ballots.
+    /// Packs the ballot into a `u32`, preserving the order of ballots.
     #[must_use]
     pub const fn bits(self) -> u32 {
         self.0
     }
 
-    /// The ballot that [`Self::bits`] packed into this word.
+    /// Unpacks a ballot from the result of [`Self::bits`].
     #[must_use]
     pub const fn from_bits(bits: u32) -> Self {
         Self(bits)

@@ -1,4 +1,4 @@
-//! The state that a node holds besides a log, for the table of all nodes' states.
+//! The cells of the state table, which shows what each node stores apart from its log.
 
 use super::{Arg, Text};
 
@@ -18,7 +18,7 @@ pub struct Cell {
     pub state: CellState,
 }
 
-/// The state of a cell.
+/// Whether an item in a node's state table, such as a register or lock, is settled, pending or refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum CellState {
     /// Stays as it is until a new request changes it.

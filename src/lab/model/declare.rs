@@ -1,5 +1,5 @@
-//! The parts of a protocol, each declared once. Each declaration gives the Rust type, its code in a trace,
-//! the table that pictures, documents and checks use, and the texts in every language.
+//! Macros that declare the parts of a protocol. Each declaration generates a Rust type, its numeric code in traces,
+//! its localised texts, and the metadata that diagrams, documentation and checks use.
 //!
 //! The declaration contains the English text. The [translations](super::lang) are in files beside it (`zh.txt`),
 //! one line each: `rule.GrantVote = …`. [`Turn`](super::Turn) has the rest of what a
@@ -17,32 +17,32 @@
 use super::{ArgKind, Packed, SettingKind, SettingValue, Settings, Span, SpanRange};
 use std::ops::RangeInclusive;
 
-/// The kind of a fact, taken from the return type of the function that reads it from a message.
+/// Infers the kind of a message argument from the return type of its accessor function.
 pub const fn kind<M: 'static, T: Packed>(_fact: fn(&'static M) -> T) -> ArgKind {
     T::KIND
 }
 
-/// A range of lengths in ms: its limits and its default.
+/// Describes a setting that is a range of durations, given its limits and default in ms.
 #[must_use]
 pub const fn range(limits: RangeInclusive<u64>, usual: RangeInclusive<u64>) -> SettingKind {
     let default = SpanRange { least: Span::ms(*usual.start()), most: Span::ms(*usual.end()) };
     SettingKind::Range { least: Span::ms(*limits.start()), most: Span::ms(*limits.end()), default }
 }
 
-/// A length of time in ms: its limits and its default.
+/// Describes a duration setting, given its limits and default in ms.
 #[must_use]
 pub const fn span(limits: RangeInclusive<u64>, usual: u64) -> SettingKind {
     let (least, most) = (Span::ms(*limits.start()), Span::ms(*limits.end()));
     SettingKind::Span { least, most, default: Span::ms(usual) }
 }
 
-/// A whole number: its limits and its default.
+/// Describes an integer setting, given its limits and default.
 #[must_use]
 pub const fn number(limits: RangeInclusive<u32>, usual: u32) -> SettingKind {
     SettingKind::Number { least: *limits.start(), most: *limits.end(), default: usual }
 }
 
-/// A switch with its default.
+/// Describes a boolean setting, given its default.
 #[must_use]
 pub const fn switch(default: bool) -> SettingKind {
     SettingKind::Switch { default }
@@ -68,15 +68,15 @@ settable!(Span: Span, SpanRange: Range, bool: Switch, u32: Number, u128: Links);
 /// The value of the setting `id` in a run.
 ///
 /// # Panics
-/// If the setting is missing or of another kind than `T`: a mistake in the declaration, which the first run
-/// of the protocol shows.
+/// Panics if the setting is missing or is not of type `T`. Either is a mistake in the declaration, which shows up
+/// the first time the protocol runs.
 #[must_use]
 pub fn set<T: Settable>(settings: &Settings, id: &str) -> T {
     settings.get(id).and_then(T::of).unwrap_or_else(|| unreachable!("setting `{id}` is of another kind"))
 }
 
-/// Declares the rules by which a node acts, each with its facts, its notice level and its place in the paper.
-/// The doc comment is the sentence that people read, with `{me}` and the facts filled in.
+/// Declares the rules that explain a node's actions. Each rule has arguments, a notice level and a citation of the
+/// paper. Its doc comment is the sentence shown to users, with `{me}` and the arguments filled in.
 ///
 /// ```ignore
 /// reasons! {
@@ -89,7 +89,8 @@ pub fn set<T: Settable>(settings: &Settings, id: &str) -> T {
 /// // zh.txt: rule.GrantVote = {me} 在任期 {term} 投票给 {candidate}。
 /// ```
 ///
-/// The codes of an `enum More after Why` follow those of `Why`, so that a public list of rules can stay as it is.
+/// With `enum More after Why`, the codes of `More` continue after those of `Why`. This lets you add rules without
+/// changing a public enum.
 #[macro_export]
 macro_rules! reasons {
     (
@@ -103,7 +104,7 @@ macro_rules! reasons {
         $vis enum $name { $( $(#[doc = $en])+ $rule { $($field: $kind),* } ),+ }
 
         impl $name {
-            /// The words of every rule, in the order of their codes.
+            /// The metadata of each protocol rule (a reason for a node's action), indexed by the rule's code in traces.
             pub const WORDS: &'static [$crate::model::RuleWord] = &[$( $crate::model::RuleWord {
                 name: stringify!($rule),
                 cite: $cite,
@@ -116,7 +117,7 @@ macro_rules! reasons {
         }
 
         impl From<$name> for $crate::model::Fact {
-            // Where a rule is named, the match folds to its one arm.
+            // When this is inlined for a known rule, the match reduces to a single arm.
             #[cfg_attr(not(debug_assertions), inline(always))]
             fn from(why: $name) -> Self {
                 #[derive(Clone, Copy)]
@@ -132,11 +133,11 @@ macro_rules! reasons {
     };
 }
 
-/// Declares an enum, each variant of which is a struct of the same name. Functions can then take a variant whole,
-/// and `.into()` makes a struct the enum. The lines after the enum name fields that every variant has.
+/// Declares an enum in which each variant wraps a struct of the same name. Functions can take that struct as a
+/// parameter, and `.into()` converts it to the enum. The lines after the enum list fields that every variant has.
 ///
-/// A protocol that has another one inside passes on its messages: `else` after the enum adds a variant for them, and
-/// then there are no shared fields. `protocols/replicated_commit` is an example.
+/// A protocol that embeds another protocol can wrap its messages in an extra variant, declared with `else` after
+/// the enum. Shared fields are then unavailable. See `protocols/replicated_commit` for an example.
 ///
 /// ```ignore
 /// variants! {
@@ -208,10 +209,10 @@ macro_rules! variants {
     };
 }
 
-/// Declares how the messages of a type are shown, in the order of their codes. Each line has a pattern, the
-/// name in the paper, a label for the picture, the tone, and the facts, the epoch first. A fact is a name
-/// bound by the pattern, or has an expression after it. If one message is shown in several ways, each way has
-/// its own name, and `as` gives the name in the paper.
+/// Declares how messages are displayed, in the order of their codes. Each line has a pattern, the message's name in
+/// the paper, a label for the diagram, a tone, and the arguments, starting with the epoch. An argument is either
+/// bound by the pattern or followed by an expression. If a message is displayed in several ways, each needs its own
+/// name, and `as` gives the name in the paper.
 ///
 /// ```ignore
 /// messages! {
@@ -235,7 +236,7 @@ macro_rules! messages {
         $( else $other:pat => $inner:expr; )?
     ) => {
         impl $name {
-            /// The words of every message, in the order of their codes.
+            /// The metadata of each kind of message, indexed by its code.
             #[allow(unused_variables, unreachable_patterns, reason = "a fact at a time, for its kind")]
             pub const WORDS: &'static [$crate::model::MessageWord] = &[$( $crate::model::MessageWord {
                 name: $crate::model::declare::first!($($paper,)? stringify!($word)),
@@ -250,7 +251,7 @@ macro_rules! messages {
                 )),*],
             } ),+];
 
-            /// The message as a fact: the code of its word, and its values.
+            /// Encodes the message for the trace, as its code and its packed arguments.
             #[inline]
             fn fact(&self) -> $crate::model::Fact {
                 #[derive(Clone, Copy)]
@@ -268,7 +269,7 @@ macro_rules! messages {
     };
 }
 
-/// Its first argument. A macro passes an optional value before the default.
+/// Expands to its first argument. Other macros use it to choose an optional value over a default.
 #[macro_export]
 macro_rules! first {
     ($first:expr $(, $($other:tt)*)?) => {
@@ -276,8 +277,8 @@ macro_rules! first {
     };
 }
 
-/// Declares a protocol's timers and the labels of their arcs. A hidden timer has no arc, and cannot be made
-/// to run out by hand. The line after `else` includes the timers of a protocol that runs inside this one.
+/// Declares a protocol's timers and the labels of their countdown arcs in the diagram. A hidden timer has no arc
+/// and cannot be fired manually. The line after `else` includes the timers of an embedded protocol.
 #[macro_export]
 macro_rules! timers {
     (
@@ -291,7 +292,7 @@ macro_rules! timers {
         $vis enum $name { $( $(#[$says])+ $timer ),+ $( , $(#[$inside])+ $inner($kind) )? }
 
         impl $name {
-            /// The words of every timer, in the order of their codes.
+            /// The metadata of each timer, indexed by its code.
             pub const WORDS: &'static [$crate::model::TimerWord] = &[$( $crate::model::TimerWord {
                 name: stringify!($timer),
                 label: text!(concat!("timer.", stringify!($timer)), $label),
@@ -322,14 +323,14 @@ macro_rules! timers {
 /// Whether a timer is shown as an arc around its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arc {
-    /// It is drawn.
+    /// The timer is drawn.
     Shown,
-    /// It is not drawn.
+    /// The timer is not drawn.
     Hidden,
 }
 
-/// Declares the roles of a node, each with its name in claims and traces, its name for people, and its
-/// [rank](super::RoleWord::rank), from 0 for an ordinary node to 3 for a lasting leader.
+/// Declares the roles of a node. Each role has an ID for claims and traces, a display name, and a
+/// [rank](super::RoleWord::rank), from 0 for an ordinary node to 3 for a stable leader.
 #[macro_export]
 macro_rules! roles {
     (
@@ -343,7 +344,7 @@ macro_rules! roles {
         $vis enum $name { $( $(#[$says])* $role ),+ }
 
         impl $name {
-            /// The words of every role, in the order of their codes.
+            /// The metadata of each role, indexed by its code.
             pub const WORDS: &'static [$crate::model::RoleWord] = &[$( $crate::model::RoleWord {
                 id: $id,
                 name: text!(concat!("role.", $id), $label),
@@ -353,7 +354,7 @@ macro_rules! roles {
     };
 }
 
-/// Declares the phases that need a quorum. Each becomes a constant with its index among the thresholds.
+/// Declares the phases that need a quorum. Each phase becomes a constant that indexes the list of quorum thresholds.
 #[macro_export]
 macro_rules! phases {
     ($( $(#[$doc:meta])+ $vis:vis $phase:ident = $id:literal $label:literal; )+) => {
@@ -361,7 +362,7 @@ macro_rules! phases {
         enum PhasePlace { $($phase),+ }
         $( $(#[$doc])+ $vis const $phase: usize = PhasePlace::$phase as usize; )+
 
-        /// The words of every phase, in this order.
+        /// The metadata of each phase, in declaration order.
         const PHASES: &[$crate::model::PhaseWord] = &[$( $crate::model::PhaseWord {
             id: $id,
             name: text!(concat!("phase.", $id), $label),
@@ -393,7 +394,7 @@ macro_rules! choices {
                 default: $crate::model::declare::first!($(Self::$usual as u8,)? 0),
             };
 
-            /// Its name for people.
+            /// Returns the option's display name.
             #[must_use]
             pub fn name(self) -> $crate::model::Text {
                 Self::OPTIONS[self as usize].name
@@ -409,9 +410,9 @@ macro_rules! choices {
     };
 }
 
-/// Declares the settings of a protocol, one field each, with the name in scenario files, the name for people,
-/// the heading and the kind. The doc comment is the help text that people read. A setting that several
-/// protocols share is declared as a constant, and the field refers to it.
+/// Declares a protocol's settings as the fields of a struct. Each has an ID for scenario files, a display name, a
+/// group and a kind. Its doc comment is the help text shown to users. A setting that several protocols share is
+/// declared as a constant, which the field refers to.
 ///
 /// ```ignore
 /// settings! {
@@ -460,7 +461,7 @@ macro_rules! settings {
             pub const SETTINGS: &'static [$crate::model::Setting] =
                 &[$( $crate::model::declare::settings!(@one [$($help)*] $setting) ),+];
 
-            /// The values that a run uses.
+            /// Reads the values from a run's settings.
             #[must_use]
             pub fn of(settings: &$crate::model::Settings) -> Self {
                 let mut ids = Self::SETTINGS.iter().map(|setting| setting.id);
@@ -471,8 +472,8 @@ macro_rules! settings {
     };
 }
 
-/// Declares classic mistakes, one switch each, with the name in scenario files, a description, and the
-/// property that it breaks.
+/// Declares flaws, which are classic protocol bugs that users can enable. Each is a boolean field with an ID for
+/// scenario files, a description, and the property that it violates.
 #[macro_export]
 macro_rules! flaws {
     (
@@ -493,7 +494,7 @@ macro_rules! flaws {
                 breaks: $breaks,
             } ),+];
 
-            /// The flaws that are on in a run.
+            /// Reads which flaws are enabled in a run's settings.
             #[must_use]
             pub fn of(settings: &$crate::model::Settings) -> Self {
                 Self { $( $flaw: settings.flaw($id) ),+ }

@@ -1,9 +1,9 @@
-//! Requests and their answers in words, for people who have not learnt the notation of traces.
+//! Describes client requests and their responses in plain language, for readers who do not know the trace notation.
 
 use super::{Deed, Lang, Literals, Op, Outcome, Time, said};
 
 impl Op {
-    /// What it asks for, to follow "to": `write “a” to x`.
+    /// Describes the operation as a verb phrase that can follow "to", such as `write “a” to x`.
     #[doc(hidden)]
     #[must_use]
     pub fn task(self, literals: &Literals, lang: Lang) -> String {
@@ -21,14 +21,15 @@ impl Op {
 }
 
 impl Deed {
-    /// A sentence without its full stop: `Client 2 read x and found no value (3–4.5 ms)`. `is_later` adds a "then".
+    /// Describes the operation and its outcome in a sentence without a full stop, such as
+    /// `Client 2 read x and found no value (3–4.5 ms)`. `is_later` inserts "then".
     #[doc(hidden)]
     #[must_use]
     pub fn told(&self, literals: &Literals, is_later: bool, lang: Lang) -> String {
         let (op, number) = (self.command.op, self.command.request.client.0 + 1);
         let who = if is_later { text!("Client {number} then") } else { text!("Client {number}") };
         let (who, task) = (who.with(lang, &[("number", &number)]), op.task(literals, lang));
-        // A real system can answer within a tenth of a ms.
+        // Real systems can respond in less than 0.1 ms, so their times are not rounded.
         let step = if literals.keys.is_empty() { 100 } else { 1 };
         let ms = |at: Time| Time(at.0 / step * step).as_ms();
         let from = ms(self.called);

@@ -1,8 +1,9 @@
-//! Quorum rules that are not votes, such as grids and trees.
+//! Quorum rules that are defined by structure instead of vote counts, such as grids and trees.
 
 use super::{NodeId, NodeSet};
 
-/// The most nodes of a rule whose sets are searched for the nearest quorum. A vote must be quick to count.
+/// The maximum number of nodes for which the nearest quorum is found by exhaustive search. It is small because
+/// counting a vote must be fast.
 const SEARCHED_MAX: usize = 8;
 
 /// A rule that says which sets of nodes are quorums. It is monotone: a quorum with further
@@ -16,7 +17,7 @@ pub enum Expr {
 }
 
 impl Expr {
-    /// At least `least` of these rules, of which there must be at least one.
+    /// Returns a rule that requires at least `least` of the given rules. The list must not be empty.
     #[must_use]
     pub fn choose(least: usize, mut of: Vec<Self>) -> Self {
         match of.pop() {
@@ -28,26 +29,26 @@ impl Expr {
         }
     }
 
-    /// At least one of these: `a + b`.
+    /// Returns a rule that requires at least one of the given rules, written `a + b`.
     #[must_use]
     pub fn any(of: Vec<Self>) -> Self {
         Self::choose(1, of)
     }
 
-    /// All of these: `a * b`.
+    /// Returns a rule that requires all of the given rules, written `a * b`.
     #[must_use]
     pub fn all(of: Vec<Self>) -> Self {
         Self::choose(of.len(), of)
     }
 
-    /// More than half of these.
+    /// Returns a rule that requires more than half of the given rules.
     #[must_use]
     pub fn majority(of: Vec<Self>) -> Self {
         Self::choose(of.len() / 2 + 1, of)
     }
 
-    /// The rule whose quorums are all sets that meet every quorum of this rule. No larger rule can
-    /// be paired with this one.
+    /// Returns the dual rule, whose quorums are the sets that overlap every quorum of this rule. It is the most
+    /// permissive rule that can be paired with this one.
     ///
     /// ```
     /// use quorate_lab::quorum::spec::Row;
@@ -77,8 +78,9 @@ impl Expr {
         }
     }
 
-    /// The quorum that the set is closest to completing; the smallest wins a tie. If a rule of more than
-    /// eight nodes names one twice, there may be a closer one. It lies within the set exactly if the set is a quorum.
+    /// Returns the quorum that `set` is closest to completing, preferring the smallest in a tie. The result is a
+    /// subset of `set` if and only if `set` is a quorum. It may not be the closest if the rule has more than eight
+    /// nodes and mentions a node twice.
     #[must_use]
     pub fn nearest(&self, set: NodeSet) -> NodeSet {
         let (mut nearest, nodes) = (self.nearest_by_parts(set), self.nodes());
@@ -88,7 +90,8 @@ impl Expr {
         nearest
     }
 
-    /// Replaces `nearest` by a nearer quorum that consists of `chosen` and some of `open`, if there is one.
+    /// Searches the quorums made of `chosen` and a subset of `open`, and stores one in `nearest` if `set` is closer
+    /// to completing it.
     fn find_nearer(&self, set: NodeSet, chosen: NodeSet, open: NodeSet, nearest: &mut NodeSet) {
         if distance(chosen, set) >= distance(*nearest, set) || !self.is_quorum(chosen.or(open)) {
             return;
@@ -101,7 +104,7 @@ impl Expr {
         self.find_nearer(set, chosen, open.minus(node), nearest);
     }
 
-    /// A quorum that is made of the nearest ones of the parts, which is the nearest unless parts share nodes.
+    /// Combines the nearest quorums of the sub-rules. The result is optimal unless the sub-rules share nodes.
     fn nearest_by_parts(&self, set: NodeSet) -> NodeSet {
         match self {
             Self::Node(node) => NodeSet::only(*node),
@@ -117,7 +120,7 @@ impl Expr {
         }
     }
 
-    /// The nodes that the rule names.
+    /// Returns all nodes that appear in the quorum expression.
     #[must_use]
     pub fn nodes(&self) -> NodeSet {
         match self {
@@ -126,7 +129,7 @@ impl Expr {
         }
     }
 
-    /// Appends the nodes that `order` lacks, in the order in which the rule names them.
+    /// Appends the rule's nodes to `order` in order of appearance, skipping duplicates.
     pub(crate) fn name_nodes(&self, order: &mut Vec<NodeId>) {
         match self {
             Self::Node(node) if order.contains(node) => {}
@@ -136,7 +139,7 @@ impl Expr {
     }
 }
 
-/// How far a set is from a quorum: by the nodes that it lacks, and then by the size of the quorum.
+/// Returns a sort key for how far `set` is from `quorum`: the number of missing nodes, then the size of the quorum.
 fn distance(quorum: NodeSet, set: NodeSet) -> u64 {
     (quorum.minus(set).len() << 8 | quorum.len()) as u64
 }

@@ -1,17 +1,16 @@
-//! A number that theory predicts and a run measures.
+//! Metrics that compare a theoretical prediction with a measurement from a run.
 
 use super::{Arg, Text};
 
-/// A number that a paper predicts for a run, beside the one measured. Both are in the unit that the name
-/// gives.
+/// A metric's value as predicted by a paper and as measured in a run. Both values use the unit in the metric's name.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Figure {
-    /// The name of the number, with its unit.
+    /// The metric's name, including its unit.
     pub name: Text,
-    /// The prediction for this set-up; `None` if theory makes none.
+    /// The predicted value, or `None` if theory makes no prediction for this configuration.
     pub predicted: Option<Arg>,
     /// The measurement so far; `None` before there is anything to measure.
     pub measured: Option<Arg>,
-    /// Whether the two are as close as they should be; `None` if that cannot be judged (yet).
+    /// Whether the measurement is within tolerance of the prediction, or `None` if that cannot be determined yet.
     pub agrees: Option<bool>,
 }

@@ -7,7 +7,7 @@ use std::hash::Hasher;
 pub struct Fingerprint(u64);
 
 impl Fingerprint {
-    /// Continues from an earlier value.
+    /// Creates a hasher that is seeded with a previous hash.
     #[must_use]
     pub const fn after(value: u64) -> Self {
         Self(value ^ 0xcbf2_9ce4_8422_2325)
@@ -33,7 +33,7 @@ impl Hasher for Fingerprint {
     fn write_u64(&mut self, n: u64) {
         self.0 = (self.0 ^ n).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29);
     }
-    /// Discriminants of enums arrive here. They are widened, so that 32 and 64 bit targets agree.
+    /// Enum discriminants are hashed through this method. They are widened so that 32-bit and 64-bit targets agree.
     fn write_isize(&mut self, n: isize) {
         self.write_u64(n as u64);
     }

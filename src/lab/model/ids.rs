@@ -6,7 +6,7 @@ use std::fmt;
 /// The largest cluster that can be simulated.
 pub const NODES_MAX: usize = 101;
 
-/// A replica, by its place in the cluster: `NodeId(0)` is shown as `S1`.
+/// A node's zero-based index in the cluster. `NodeId(0)` is displayed as `S1`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct NodeId(pub u8);
 
@@ -17,7 +17,7 @@ impl NodeId {
         self.0 as usize
     }
 
-    /// The node at an index of such an array, which must be below [`NODES_MAX`].
+    /// Returns the node with this index, which must be below [`NODES_MAX`].
     #[must_use]
     pub const fn at(index: usize) -> Self {
         debug_assert!(index < NODES_MAX);
@@ -29,7 +29,7 @@ impl NodeId {
         (0..count as u8).map(Self)
     }
 
-    /// Reads the name that [`fmt::Display`] writes: `S1` to `S101`.
+    /// Parses a name from `S1` to `S101`, as written by [`fmt::Display`].
     #[must_use]
     pub fn parse(name: &str) -> Option<Self> {
         let number: usize = name.strip_prefix('S')?.parse().ok()?;

@@ -1,11 +1,11 @@
-//! Places in a log.
+//! Log indices.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 
-/// A place in a log, which Paxos calls a *slot*. The first entry has index 1; index 0 is the place before it.
+/// A position in a log, which Paxos calls a *slot*. The first entry has index 1, and index 0 is the position before it.
 ///
-/// A number of entries is a plain `u32`: it can be added to an index, and is the difference of two.
+/// Entry counts are plain `u32` values. You can add a count to an index, and subtracting two indices gives a count.
 ///
 /// ```
 /// use quorate_lab::model::Index;
@@ -20,13 +20,13 @@ impl Index {
     /// The greatest index; no log is that long.
     pub const MAX: Self = Self(u32::MAX);
 
-    /// The previous index. Index 0 is its own previous one.
+    /// Returns the previous index, saturating at 0.
     #[must_use]
     pub const fn before(self) -> Self {
         Self(self.0.saturating_sub(1))
     }
 
-    /// The index that lies a number of entries later; `None` if there is none.
+    /// Adds a number of entries, or returns `None` on overflow.
     #[must_use]
     pub fn checked_add(self, entries: u32) -> Option<Self> {
         self.0.checked_add(entries).map(Self)

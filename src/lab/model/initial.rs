@@ -2,24 +2,25 @@
 
 use super::{Command, Index, Key, NodeId, Op, Term, Value};
 
-/// The starting state of one node. A protocol uses the fields that it has.
+/// The starting state of one node. A protocol ignores the fields that do not apply to it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct InitialNode {
-    /// Its term, or the round of the ballot that it has promised.
+    /// The node's term, or the round of the ballot that it has promised.
     pub term: Term,
-    /// Its vote in that term.
+    /// The candidate that the node voted for in `term`.
     pub voted_for: Option<NodeId>,
-    /// Whether it leads that term.
+    /// Whether the node is the leader of `term`.
     pub leads: bool,
-    /// The last index that it knows to be committed.
+    /// The highest index that the node knows to be committed.
     pub commit: Index,
-    /// The round and the value of the proposal that it accepted last.
+    /// The round and value of the last proposal that the node accepted.
     pub accepted: Option<(Term, Value)>,
 }
 
 impl InitialNode {
-    /// The command that it has accepted. No client of the run requested it, so it has the request ID of a no-op.
+    /// Returns the accepted value as a write command. It has the request ID of a no-op, because no client in the
+    /// run requested it.
     #[must_use]
     pub fn accepted_command(&self) -> Option<Command> {
         self.accepted.map(|(_, value)| Command { op: Op::Write { key: Key(0), value }, ..Command::NOOP })

@@ -1,4 +1,4 @@
-//! The visible state of a node: read by checkers after every event and by the picture at every frame.
+//! The observable state of a node, which the checkers read after every event and the diagram reads on every frame.
 
 use super::{
     Arg, Ballot, Command, Entry, Index, Key, LocalTime, Log, NodeId, NodeSet, RequestId, SignedVote, Stored,
@@ -6,103 +6,102 @@ use super::{
 };
 use std::collections::BTreeMap;
 
-/// A node's state as checkers and the picture see it: borrowed, and the same for all protocols.
+/// A borrowed, protocol-independent view of a node's state, for the checkers and the diagram.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Inspection<'a> {
-    /// Its role: an index into the protocol's `roles`.
+    /// The node's role, as an index into the protocol's `roles`.
     pub role: u8,
-    /// Its term or ballot (packed); 0 before the first.
+    /// The node's term or packed ballot, or 0 if it has none yet.
     pub epoch: u32,
-    /// Whether it claims to be the one leader of that epoch.
+    /// Whether the node claims to be the sole leader of `epoch`.
     pub leads: bool,
-    /// Whether it only asks if it would get the votes that it gathers, as in a pre-vote.
+    /// Whether the votes that the node is collecting are non-binding, as in a pre-vote.
     pub is_polling: bool,
-    /// Its log; `None` if the protocol keeps none.
+    /// The node's log, or `None` if the protocol has no log.
     pub log: Option<&'a Log>,
-    /// The entries that it holds after the end of its log, by index, in protocols that fill slots in any
-    /// order. The slot right after the log is never among them.
+    /// The entries that follow a gap at the end of the log, in protocols that fill slots out of order. This never
+    /// includes the slot immediately after the log.
     pub beyond: Option<&'a BTreeMap<Index, Entry>>,
-    /// The last log index that it knows to be committed.
+    /// The highest log index that the node knows to be committed.
     pub commit: Index,
-    /// The highest ballot that it has promised, if it is an acceptor.
+    /// The highest ballot that an acceptor has promised.
     pub promised: Option<Ballot>,
-    /// The command that it accepted last, with its ballot, if it is an acceptor.
+    /// The ballot and command that an acceptor accepted most recently.
     pub accepted: Option<(Ballot, Command)>,
-    /// The command that it proposes in its present ballot, if it is a proposer in phase 2.
+    /// The current ballot and command of a proposer that is in phase 2.
     pub proposed: Option<(Ballot, Command)>,
     /// The command that a single-decree protocol has decided, as far as this node knows.
     pub decided: Option<Command>,
-    /// The lock that it waits for, if it is a client of locks.
+    /// The lock that a lock client is waiting for.
     pub waits: Option<Key>,
-    /// The lease that it believes it holds, if it is a client of locks.
+    /// The lease that a lock client believes it holds.
     pub lease: Option<Lease>,
-    /// The last access that it has allowed, if it is the resource that locks protect.
+    /// The most recently allowed access, if this node is the resource that the locks protect.
     pub access: Option<Access>,
-    /// The versions that it keeps, ordered by key and event, in protocols that keep several versions of a
-    /// key.
+    /// The node's stored versions, sorted by key and event, in protocols that keep several versions of a key.
     pub versions: &'a [Version],
-    /// Versions that it keeps for other nodes until it can hand them over, each with the node it is meant
-    /// for.
+    /// The versions stored for hinted handoff, each with its intended node.
     pub hints: &'a [(NodeId, Version)],
-    /// The number of versions it has dropped in favour of one with a later clock time, though they were
-    /// concurrent.
+    /// The number of concurrent versions that the node has discarded under last-write-wins.
     pub overruled: u32,
-    /// The number that it holds, in billionths, in protocols whose nodes agree on a number.
+    /// The node's current value in billionths, in protocols whose nodes converge on a number.
     pub level: Option<i64>,
-    /// Its contribution to the sum of all nodes' numbers, in protocols that must preserve this sum.
+    /// The node's contribution to the sum of all nodes' values, in protocols that must conserve this sum.
     pub mass: Option<Mass>,
-    /// Transactions for which it is prepared and whose outcome it does not know.
+    /// The in-doubt transactions, which the node has prepared but whose outcome it does not know.
     pub transactions: &'a [Transaction],
     /// The nodes that replicate this node's shard together, itself included; empty if no shard is replicated.
     pub group: NodeSet,
-    /// The members of its last primary component, that of `epoch`, without those that it knows to have left; empty
-    /// in protocols with fixed quorums.
+    /// The members of the node's last primary component (the one for `epoch`), except those known to have left. It
+    /// is empty in protocols with fixed quorums.
     pub component: NodeSet,
-    /// The registers of its shard, in order; empty if it keeps none.
+    /// The registers of the node's shard, if any, sorted by key.
     pub stored: &'a [Stored],
-    /// The transactions that it advanced in its last step because it suspected a node of having failed.
+    /// The transactions that the node advanced in its last step because it suspected that another node had failed.
     pub suspected: &'a [Ballot],
-    /// The votes that it has signed lately, in order, in protocols that tolerate liars.
+    /// The votes that the node has signed recently, in order, in Byzantine fault-tolerant protocols.
     pub signed: &'a [SignedVote],
-    /// The last votes that it has taken for a quorum, with their signers.
+    /// The last vote that the node considered to have a quorum, and its signers.
     pub certificate: Option<&'a (SignedVote, NodeSet)>,
-    /// The number of entries that it keeps outside its log, although its primary lacks them.
+    /// The number of errant entries, which the node keeps outside its log although its primary lacks them.
     #[doc(hidden)]
     pub errant: u32,
-    /// The primary that it replicates from.
+    /// The primary that the node replicates from.
     #[doc(hidden)]
     pub upstream: Option<NodeId>,
-    /// Whether an operator promoted it without notifying the controllers, which may undo the promotion.
+    /// Whether an operator promoted the node without notifying the controllers, which may undo the promotion.
     #[doc(hidden)]
     pub is_provisional: bool,
-    /// What it has done with versions and snapshots in its last step.
+    /// The MVCC writes and snapshot reads of the node's last step.
     #[doc(hidden)]
     pub mvcc: &'a [super::mvcc::Event],
-    /// The defect in its code that has stopped it, such as a panic. Protocols leave this to their host.
+    /// The bug that stopped the node, such as a panic. This is set by the code that hosts the protocol, not by the
+    /// protocol itself.
     pub defect: Option<&'a Witness>,
 }
 
 /// A node's contribution to a sum that all nodes together must preserve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Mass {
-    /// The amount it has put into the sum, in billionths: what it holds, plus all it has sent, minus all it
-    /// has received.
+    /// The node's share of the conserved sum, in billionths. It is the node's current amount, plus everything sent,
+    /// minus everything received.
     pub held: i64,
-    /// The weight it has put in, counted in the same way, in billionths.
+    /// The node's share of the conserved total weight, in billionths. It is the node's current weight, plus all
+    /// weight sent, minus all weight received.
     pub weight: i64,
-    /// The number of messages it has lost so far that may have changed the sum.
+    /// The number of the node's lost messages that may have changed the sum.
     pub missed: u32,
 }
 
 impl Mass {
-    /// The number 1 in billionths: the factor of these fixed-point numbers.
+    /// The fixed-point representation of 1. All amounts are in billionths.
     pub const UNIT: i64 = 1_000_000_000;
 }
 
 /// A version of a register, as a replica holds it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Held {
-    /// The register.
+    /// The key of the register.
     pub key: Key,
     /// The ballot or tag under which this version was written.
     pub version: Ballot,
@@ -115,7 +114,7 @@ pub struct Held {
 }
 
 impl Inspection<'_> {
-    /// The entry that the node holds at an index, in its log or after a gap.
+    /// Returns the node's entry at `index`, whether it is in the log or follows a gap.
     #[must_use]
     pub fn held(&self, index: Index) -> Option<Entry> {
         let log = self.log.and_then(|log| log.get(index));
@@ -133,14 +132,13 @@ impl Inspection<'_> {
 /// A lease of a lock that a node believes it holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lease {
-    /// The lock.
+    /// The key of the leased lock.
     pub key: Key,
-    /// The number of the grant: its fencing token.
+    /// The fencing token of the grant.
     pub token: u32,
     /// The end of the lease, on the node's own clock.
     pub until: LocalTime,
-    /// Whether the node has noticed that the lease is over. It may be over before the node looks at its
-    /// clock.
+    /// Whether the node has noticed that the lease has expired, which it only does when it reads its clock.
     pub over: bool,
     /// The number of writes that the node has sent under this lease.
     pub writes: u32,
@@ -154,7 +152,7 @@ impl Lease {
     }
 }
 
-/// An access to the resource that a lock protects: a client that came with a grant was let in.
+/// A successful access by a lock client to the resource that the lock protects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Access {
     /// The number of accesses so far, this one included.
@@ -163,13 +161,13 @@ pub struct Access {
     pub key: Key,
     /// The client node.
     pub by: NodeId,
-    /// The number of the client's grant.
+    /// The client's fencing token.
     pub token: u32,
     /// Whether the access was a write.
     pub writes: bool,
 }
 
-/// The votes for a quorum that a node is gathering, drawn as a ring around it.
+/// The votes that a node has collected towards a quorum. They are drawn as a ring around the node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gathering {
     /// The phase that needs the quorum: an index into the protocol's `phases`.
@@ -185,7 +183,7 @@ pub struct Gathering {
 /// A line of a node's state in the inspector.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Field {
-    /// The label.
+    /// The field's label in the node inspector.
     pub name: Text,
     /// The value shown.
     pub value: Arg,

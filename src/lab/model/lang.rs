@@ -1,4 +1,4 @@
-//! The languages of the page, and texts in all of them.
+//! Localisation: the supported languages, and texts that are translated into each of them.
 //!
 //! The code contains the English texts. Translations are in files beside it that are named after their
 //! language, such as `zh.txt`. Each line has the name of a text, or the English text itself, and the translation:
@@ -8,17 +8,18 @@
 //! Nobody is down = 没有服务器宕机
 //! ```
 //!
-//! A folder has `translations!(crate::its::path);` at the top of its `mod.rs`. Below it, `text!("Nobody is down")` is a
-//! text in every language, and so is `text!("name", "Raft")`, which has a name. A missing line does not compile.
+//! To use them, put `translations!(crate::its::path);` at the top of the folder's `mod.rs`. After that,
+//! `text!("Nobody is down")` looks up translations by the English text, and `text!("name", "Raft")` looks them up
+//! by name. A missing translation is a compile error.
 
 use super::fill;
 use std::fmt::{Display, Write as _};
 
-/// The list of languages: all that depends on them is made from it by the macro `then`. To add one, add a line
-/// here, and a file beside each `zh.txt`. The first language is the one in the code.
+/// Passes the list of languages to the macro `then`, which generates code from it. To add a language, add a line
+/// here and a file next to each `zh.txt`. The first language is the one used in the source code.
 ///
-/// A line has the name in Rust, the code, the tag for browsers, a short and a long label for the button that
-/// chooses the language, and its punctuation.
+/// Each line has the variant name, the language code, the browser's language tag, a short and a long label for the
+/// language button, and the punctuation.
 #[macro_export]
 macro_rules! languages {
     ($($then:ident)::+, $given:tt) => {
@@ -30,20 +31,20 @@ macro_rules! languages {
     };
 }
 
-/// The marks between the parts of a text, each with the space after it.
+/// A language's punctuation marks, including any trailing space.
 #[derive(Debug)]
 pub struct Marks {
-    /// Between the items of a list.
+    /// The separator between list items.
     pub list: &'static str,
-    /// Between the parts of a sentence.
+    /// The comma between clauses.
     pub comma: &'static str,
-    /// Between longer parts.
+    /// The semicolon between independent clauses.
     pub semicolon: &'static str,
-    /// Before an explanation.
+    /// The colon that introduces an explanation.
     pub colon: &'static str,
-    /// At the end of a sentence.
+    /// The full stop that ends a sentence.
     pub stop: &'static str,
-    /// Between sentences.
+    /// The space between sentences.
     pub space: &'static str,
 }
 
@@ -53,7 +54,7 @@ const CHINESE: Marks =
 
 macro_rules! declare {
     ([] $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)+) => {
-        /// A language of the page.
+        /// A language of the user interface.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[allow(missing_docs, reason = "each is its own name")]
         pub enum Lang { $($lang),+ }
@@ -64,26 +65,26 @@ macro_rules! declare {
             /// The codes of all languages.
             pub const CODES: &'static [&'static str] = &[$(stringify!($code)),+];
 
-            /// The tag for browsers: `zh-Hans`.
+            /// Returns the language tag for browsers, such as `zh-Hans`.
             #[must_use]
             pub const fn tag(self) -> &'static str {
                 match self { $(Self::$lang => $tag),+ }
             }
 
-            /// The label of a button that chooses this language, short and long.
+            /// Returns the short and long labels of the button that selects this language.
             #[must_use]
             pub const fn label(self) -> (&'static str, &'static str) {
                 match self { $(Self::$lang => ($short, $label)),+ }
             }
 
-            /// Its punctuation.
+            /// Returns the language's punctuation.
             #[must_use]
             pub const fn marks(self) -> &'static Marks {
                 match self { $(Self::$lang => &$marks),+ }
             }
         }
 
-        /// A text in every language of the page.
+        /// A static text with its translation into every supported language.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[allow(missing_docs, reason = "the fields are the codes of the languages")]
         pub struct Text { $(pub $code: &'static str),+ }
@@ -106,7 +107,7 @@ macro_rules! declare {
 crate::languages!(declare, []);
 
 impl Lang {
-    /// The code: `zh`.
+    /// Returns the two-letter language code, such as `zh`.
     #[must_use]
     pub const fn code(self) -> &'static str {
         Self::CODES[self as usize]
@@ -119,7 +120,7 @@ impl Lang {
         Self::ALL.iter().copied().find(|lang| lang.code() == code)
     }
 
-    /// The one after it in the list; the first one after the last.
+    /// Returns the next language in the list, wrapping around at the end.
     #[must_use]
     pub fn next(self) -> Self {
         Self::ALL[(self as usize + 1) % Self::ALL.len()]
@@ -162,7 +163,7 @@ impl Said for Text {
 }
 
 impl Text {
-    /// The text in one language, with a value for each `{name}`.
+    /// Returns the text in `lang`, with each `{name}` placeholder replaced by its value.
     #[must_use]
     pub fn with(&self, lang: Lang, values: &[(&str, &dyn Said)]) -> String {
         let mut out = String::new();
@@ -175,8 +176,8 @@ impl Text {
     }
 }
 
-/// A sentence with values: `said!(lang, "{node} has {votes} votes.", node, votes = weight)`. Its translation is found
-/// as by `text!`.
+/// Formats a localised sentence, as in `said!(lang, "{node} has {votes} votes.", node, votes =
+/// weight)`. The translation is looked up with `text!`.
 #[macro_export]
 macro_rules! said {
     ($lang:expr, $en:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
@@ -184,8 +185,8 @@ macro_rules! said {
     };
 }
 
-// The compiler interprets the functions below, for every text and in every build. Slice patterns cost it a fraction
-// of what calls and indexing do.
+// The functions below run at compile time for every text. They use slice patterns, which the const evaluator
+// handles much faster than calls and indexing.
 
 /// The number of lines in a language file.
 #[must_use]
@@ -226,7 +227,7 @@ const BETWEEN: &[u8; 3] = b" = ";
 /// The translation for a name.
 ///
 /// # Panics
-/// If the file has no line for the name. This happens while compiling, and the message is the name.
+/// Panics at compile time if the file has no line for `name`. The panic message is the name.
 #[must_use]
 pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
     let mut place = 0;
@@ -239,7 +240,8 @@ pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
     panic!("{}", name)
 }
 
-/// For each line, the place of its first separator: the length of its name, unless that contains one.
+/// Returns the length of the name in each `name = translation` line of a language file, measured up to the first
+/// separator.
 #[doc(hidden)]
 #[must_use]
 pub const fn lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
@@ -257,7 +259,7 @@ pub const fn lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
     lengths
 }
 
-/// The same as [`translated`], but tries first the lines whose [`lengths`] fit.
+/// A faster version of [`translated`] that first tries the lines whose [`name_lengths`] match.
 #[doc(hidden)]
 #[must_use]
 pub const fn looked_up(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
@@ -274,7 +276,7 @@ pub const fn looked_up(lines: &[&'static str], mut lengths: &[usize], name: &str
     translated(lines, name)
 }
 
-/// Whether a line has this name.
+/// Whether `line` starts with `name` followed by the separator.
 const fn begins(mut line: &[u8], mut name: &[u8]) -> bool {
     while let [wanted, name_rest @ ..] = name {
         match line {
@@ -285,14 +287,14 @@ const fn begins(mut line: &[u8], mut name: &[u8]) -> bool {
     matches!(line, [b' ', b'=', b' ', ..])
 }
 
-/// The bytes of a text. A program that holds this copy need not contain the whole file.
+/// Copies a text into an array, so that the binary does not have to include the whole language file.
 #[must_use]
 pub const fn bytes<const N: usize>(text: &str) -> [u8; N] {
     *text.as_bytes().first_chunk().expect("a text of this length")
 }
 
-/// The translations of a folder, whose path is given, from the files beside its `mod.rs`: `translations!(crate::vote);`.
-/// Below this line, also in the modules of the folder, `text!` finds them.
+/// Loads the translation files next to a folder's `mod.rs`, as in `translations!(crate::vote);`. It defines `text!`
+/// for the rest of the module and its submodules.
 #[macro_export]
 macro_rules! translations {
     ($($folder:ident)::+) => {
@@ -309,7 +311,7 @@ macro_rules! translations {
     };
 }
 
-/// The lines of every language file beside the source.
+/// Defines constants with the lines of each language file in the calling module's folder.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! translation_files {
@@ -320,7 +322,7 @@ macro_rules! translation_files {
             const FILE: &str = include_str!(concat!(stringify!($code), ".txt"));
             &$crate::model::lang::lines::<{ $crate::model::lang::count(FILE) }>(FILE)
         }),*];
-        /// The index of [`TRANSLATIONS`].
+        /// The length of each line's name in [`TRANSLATIONS`], which speeds up lookups.
         const NAME_LENGTHS: &[&[usize]] = &[&[], $({
             const LINES: &[&str] = TRANSLATIONS[$crate::model::Lang::$lang as usize];
             &$crate::model::lang::lengths::<{ LINES.len() }>(LINES)
@@ -328,7 +330,7 @@ macro_rules! translation_files {
     };
 }
 
-/// A text with its translations.
+/// Expands to a `Text` whose translations are looked up at compile time.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! translated {

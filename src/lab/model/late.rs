@@ -1,8 +1,9 @@
-//! Tables of functions that the first wasm file does without.
+//! Tables of lazily loaded functions, which are kept out of the initial wasm download.
 //!
-//! The splitter puts a function into the first file if that file reaches it, by a call or through a constant. So the
-//! first file calls such functions through a [`Late`], which starts empty. Only [`Late::fill`] names the table, and
-//! the functions go with the part that calls it. Without the feature `parts`, every table is there from the start.
+//! The wasm splitter puts a function in the initial file if that file can reach it through a call or a constant. To
+//! avoid this, the initial file calls through a [`LazyTable`], which starts empty. Only [`LazyTable::register`]
+//! refers to the table, so the functions end up in the part that calls it. Without the `parts` feature, every table
+//! is available from the start.
 //!
 //! The playground has these parts:
 //!
@@ -18,39 +19,42 @@
 
 use std::sync::OnceLock;
 
-/// A struct of function pointers that is loaded late.
+/// A struct of function pointers that is loaded lazily.
 pub trait Functions: 'static {
-    /// The functions. Code that names this constant, or one of them, pulls them into its own part.
+    /// The table itself. Referring to this constant, or to one of its functions, pulls that code into the caller's
+    /// wasm part.
     const TABLE: &'static Self;
 }
 
-/// The place for a table of [`Functions`], to be kept in a `static`.
+/// A slot for a lazily loaded [`FunctionTable`]. Store it in a `static`.
 pub struct Late<T: Functions>(OnceLock<&'static T>);
 
 impl<T: Functions> Late<T> {
-    /// An empty place.
+    /// Creates an empty slot.
     #[must_use]
     pub const fn empty() -> Self {
         Self(OnceLock::new())
     }
 
-    /// The table; `None` only in a build with parts, before [`fill`](Self::fill).
+    /// Returns the table, or `None` if the wasm is split into parts and [`register`](Self::register) has not been
+    /// called yet.
     #[inline]
     pub fn get(&self) -> Option<&'static T> {
-        // Not `cfg!`: no optimiser is needed to keep the table out of the first file.
+        // Using `#[cfg]` instead of `cfg!` keeps the table out of the initial file even without optimisation.
         #[cfg(feature = "parts")]
         return self.filled();
         #[cfg(not(feature = "parts"))]
         Some(T::TABLE)
     }
 
-    /// The table after [`fill`](Self::fill), in any build: for functions that wait for more than their code.
+    /// Returns the function table only after [`register`](Self::register) has been called, even if the wasm is not
+    /// split. Use it for functions that need more than their own code to be loaded.
     #[inline]
     pub fn filled(&self) -> Option<&'static T> {
         self.0.get().copied()
     }
 
-    /// Makes the table available. Only a later part may call this.
+    /// Makes the function table available. Call this only from a lazily loaded wasm file.
     pub fn fill(&self) {
         // Hidden from the optimiser, which would see that there is only one table, and call its functions directly.
         _ = self.0.set(std::hint::black_box(T::TABLE));

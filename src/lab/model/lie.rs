@@ -1,15 +1,16 @@
-//! The lies that a liar can tell besides running twice: changed messages, and false answers to clients.
+//! Byzantine behaviour other than running a twin: altered messages and false replies to clients.
 //!
-//! Signatures are modelled, not computed. A liar can change what it says in its own name, and nothing that it passes on.
+//! Signatures are modelled, not computed. A Byzantine node can alter what it signs itself, but not what it forwards
+//! from other nodes.
 
 use super::{Ballot, Command, Entry, NodeId, Op, Term, Value, Version};
 use std::sync::Arc;
 
-/// A lie of a liar or of its twin.
+/// A false message or reply from a Byzantine node or its twin, which is a second instance with the same identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Lie {
-    /// One of its messages is changed as it is sent.
+    /// One message is altered as it is sent.
     Message {
         /// The sender.
         from: NodeId,
@@ -17,20 +18,20 @@ pub enum Lie {
         to: NodeId,
         /// The [name](super::MessageWord::name) of the message.
         kind: &'static str,
-        /// Its number among those of its kind between the two, from 1.
+        /// Which message of this kind on this link is altered, counting from 1.
         nth: u32,
-        /// The change.
+        /// How the message is altered.
         how: Forgery,
     },
-    /// It answers every read with [`Value::LIE`].
+    /// The node answers every read with [`Value::LIE`].
     Answers {
-        /// The liar.
+        /// The Byzantine node.
         from: NodeId,
     },
 }
 
 impl Lie {
-    /// The instance that tells it.
+    /// Returns the node or twin that lies.
     #[must_use]
     pub const fn teller(self) -> NodeId {
         let (Self::Message { from, .. } | Self::Answers { from }) = self;
@@ -38,24 +39,24 @@ impl Lie {
     }
 }
 
-/// A change of a message.
+/// A way in which a Byzantine node alters a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Forgery {
-    /// Its value becomes [`Value::LIE`].
+    /// Replaces the value with [`Value::LIE`].
     Value,
-    /// Its round, view, term or ballot is one more.
+    /// Increments the round, view, term or ballot.
     Later,
-    /// That is one less.
+    /// Decrements the round, view, term or ballot.
     Earlier,
 }
 
 impl Forgery {
-    /// All changes, with their names in documents.
+    /// All forgeries, with their names in scenario files.
     pub const NAMED: [(&'static str, Self); 3] =
         [("value", Self::Value), ("later", Self::Later), ("earlier", Self::Earlier)];
 
-    /// Changes a round that is at least `least`. Returns whether it differs now.
+    /// Increments or decrements `round`, but not below `least`. Returns whether it changed.
     pub fn shift(self, round: &mut u32, least: u32) -> bool {
         let shifted = match self {
             Self::Value => None,
@@ -66,10 +67,10 @@ impl Forgery {
     }
 }
 
-/// A message, or a part of one, that a liar can change. [`variants!`](super::declare::variants) implements it for
-/// messages: the first field that takes the change gets it.
+/// A message or message field that a Byzantine node can alter. [`variants!`](super::declare::variants) implements
+/// this trait for messages by altering the first field that supports the forgery.
 pub trait Forge {
-    /// Makes the change. Returns false, and changes nothing, if there is nothing of that kind.
+    /// Applies the forgery. Returns false and changes nothing if it does not apply to this value.
     fn forge(&mut self, how: Forgery) -> bool;
 }
 
@@ -121,14 +122,14 @@ impl<T: Forge> Forge for Option<T> {
     }
 }
 
-/// The first of a pair is the ballot or the index of the second, and stays.
+/// Alters only the second element. The first is its ballot or index.
 impl<A, T: Forge> Forge for (A, T) {
     fn forge(&mut self, how: Forgery) -> bool {
         self.1.forge(how)
     }
 }
 
-/// Of a list, the last item that takes the change gets it.
+/// Alters the last item that supports the forgery.
 impl<T: Forge> Forge for [T] {
     fn forge(&mut self, how: Forgery) -> bool {
         self.iter_mut().rev().any(|item| item.forge(how))
@@ -147,21 +148,22 @@ impl<T: Forge + Clone> Forge for Arc<[T]> {
     }
 }
 
-/// A field of any type, for `variants!`. Its own method is chosen if the type can be forged, and else that of [`Fixed`].
+/// Wraps a message field of any type for `variants!`. Method resolution picks the inherent method if the type can
+/// be forged, and falls back to [`Unforgeable`] otherwise.
 #[doc(hidden)]
 pub struct Part<'a, T>(pub &'a mut T);
 
 impl<T: Forge> Part<'_, T> {
-    /// See [`Forge::forge`].
+    /// Applies the forgery to the wrapped message field, and returns whether it changed. See [`Forge::forge`].
     pub fn changed(self, how: Forgery) -> bool {
         self.0.forge(how)
     }
 }
 
-/// See [`Part`].
+/// The fallback for a [`FieldToForge`] whose type cannot be forged.
 #[doc(hidden)]
 pub trait Fixed: Sized {
-    /// Changes nothing.
+    /// Returns false and leaves the message field unchanged, because its type cannot be forged.
     fn changed(self, _how: Forgery) -> bool {
         false
     }

@@ -1,19 +1,20 @@
-//! Keys and values as a real system wrote them. A run knows them by number, and by itself shows them as letters.
+//! The original keys and values from a real system. Runs store them as numbers, which are otherwise displayed as
+//! letters.
 
 use super::{Key, Op, Outcome, Value};
 
-/// The texts of the first keys and values. Any other is shown by its letters.
+/// The original text of each key and value, indexed by number. Those that are not listed are displayed as letters.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Literals {
-    /// The texts of `x`, `y`…
+    /// The original keys, which replace `x`, `y` and so on.
     pub keys: Vec<String>,
-    /// The texts of `a`, `b`…
+    /// The original values, which replace `a`, `b` and so on.
     pub values: Vec<String>,
 }
 
 impl Literals {
-    /// Those of a simulated run.
+    /// The empty table, which simulated runs use.
     pub const NONE: &'static Self = &Self { keys: Vec::new(), values: Vec::new() };
 
     /// The text of a key.
@@ -28,7 +29,7 @@ impl Literals {
         self.values.get(value.0 as usize).map_or_else(|| value.to_string(), String::clone)
     }
 
-    /// An operation in its usual notation.
+    /// Formats an operation in trace notation, using the original keys and values.
     #[must_use]
     pub fn op(&self, op: Op) -> String {
         if self.keys.is_empty() {
@@ -44,7 +45,7 @@ impl Literals {
         }
     }
 
-    /// The value that a read has found, if it has found one.
+    /// Formats the value that a read returned, if any.
     #[must_use]
     pub fn found(&self, outcome: Outcome) -> Option<String> {
         if let Outcome::Value(Some(value)) = outcome { Some(self.value(value)) } else { None }

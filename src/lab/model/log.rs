@@ -1,19 +1,18 @@
-//! The replicated log. It is made of shared chunks, so that a checkpoint of a long run costs little, and
-//! keeps a fingerprint of every prefix, so that two logs are compared in one step. Its front can be compacted
-//! away; the index, term and fingerprint of the last removed entry stay, and identify the prefix that the
-//! rest continues.
+//! The replicated log. Entries are stored in shared chunks, which makes checkpoints of long runs cheap. Every
+//! prefix has a fingerprint, so two logs can be compared in constant time. Compaction removes a prefix, but keeps
+//! the index, term and fingerprint of its last entry.
 
 use super::{Ballot, Command, Fingerprint, Index};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The number of a term: the time that one leader has in office. A log keeps epochs and ballots as terms too.
+/// A term number, which identifies one leader's period of leadership. Logs also store epochs and ballots as terms.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Term(pub u32);
 
 impl Term {
-    /// The next term; the last one is its own next.
+    /// Returns the next term, saturating at the maximum.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
@@ -50,10 +49,10 @@ impl fmt::Debug for Term {
     }
 }
 
-/// The name of an entry. Two logs that have an entry of the same name are equal up to it.
+/// The term and index that identify an entry. Two logs that contain the same entry ID are identical up to that entry.
 ///
-/// Names are ordered by term and then by index. A log is *more up-to-date* than another if it ends with a greater name
-/// (Raft §5.4.1).
+/// IDs are ordered by term and then by index. A log is *more up-to-date* than another if its last entry has a
+/// greater ID (Raft §5.4.1).
 ///
 /// ```
 /// use quorate_lab::model::{EntryId, Index, Term};
@@ -62,9 +61,9 @@ impl fmt::Debug for Term {
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct EntryId {
-    /// The term in which it was proposed; 0 before the first entry.
+    /// The term in which the entry was proposed, or 0 for the position before the first entry.
     pub term: Term,
-    /// Its index; 0 before the first entry.
+    /// The entry's index, or 0 for the position before the first entry.
     pub index: Index,
 }
 
@@ -98,14 +97,14 @@ struct Link {
 
 const CHUNK: usize = 64;
 
-/// The end of the compacted part of a log. A snapshot needs to name nothing else of it.
+/// Identifies the last compacted entry of a log. This is all that a snapshot needs to record about the log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Base {
-    /// The last index that was removed; 0 if none was.
+    /// The index of the last compacted entry, or 0 if the log was never compacted.
     pub index: Index,
-    /// The term of the entry at that index.
+    /// The term of the last compacted entry.
     pub term: Term,
-    /// The fingerprint of the entries up to and including it.
+    /// The hash of all entries up to and including the last compacted entry.
     pub chain: u64,
 }
 
@@ -121,7 +120,7 @@ pub struct Base {
 /// assert_eq!((log.last_index(), copy.last_index(), copy.last_term()), (Index(0), Index(1), Term(1)));
 /// ```
 ///
-/// The [`Base`] identifies a compacted front:
+/// The [`LogBase`] identifies the compacted prefix:
 ///
 /// ```
 /// use quorate_lab::model::{Entry, Index, Log, Term};
@@ -137,18 +136,18 @@ pub struct Base {
 /// ```
 #[derive(Clone, Default)]
 pub struct Log {
-    /// The full chunks, from the one that contains the first index on. Places up to the base hold their old
-    /// entries or defaults.
+    /// The full chunks, starting with the one that contains the first index. Slots up to the base hold stale or
+    /// default entries.
     chunks: Vec<Arc<[Link]>>,
-    /// The places after the last full chunk. They are not shared, so that appending needs no atomic operation.
+    /// The entries after the last full chunk. They are not shared, so appending needs no atomic operation.
     tail: Vec<Link>,
-    /// The index, term and fingerprint of the last entry, which nearly every step and check asks for.
+    /// The index, term and fingerprint of the last entry, cached because nearly every step and check reads them.
     end: Base,
     base: Base,
 }
 
 impl Log {
-    /// A log with an entry of each of these terms. The entries change no value.
+    /// Creates a log with one no-op entry for each term.
     pub fn of_terms(terms: impl IntoIterator<Item = Term>) -> Self {
         terms.into_iter().map(|term| Entry { term, command: Command::NOOP }).collect()
     }
@@ -165,7 +164,7 @@ impl Log {
         self.end.term
     }
 
-    /// The name of the last entry.
+    /// Returns the term and index of the last entry.
     #[must_use]
     pub fn last(&self) -> EntryId {
         EntryId { term: self.last_term(), index: self.end.index }
@@ -177,7 +176,8 @@ impl Log {
         self.base
     }
 
-    /// The base that the log has once it is compacted up to an index; `None` beyond the end and before its base.
+    /// Returns the base that compacting up to `index` would produce, or `None` if `index` is past the end or before
+    /// the current base.
     #[must_use]
     pub fn base_at(&self, index: Index) -> Option<Base> {
         Some(Base { index, term: self.term(index)?, chain: self.chain(index)? })
@@ -230,12 +230,12 @@ impl Log {
         index >= self.base.index && self.chain(index) != Some(chain)
     }
 
-    /// The number of entries that the log has already, of those that follow `after` in another log. Both logs
-    /// have to be equal up to `after`.
+    /// Returns how many leading `entries` this log already contains. The entries follow index `after` in another
+    /// log, which must match this one up to `after`.
     ///
-    /// The log is brought up to date from there: if it has another entry in that place, the logs *conflict*, and
-    /// all from it on has to go. Otherwise nothing may be removed, because the other log may be longer than what
-    /// was sent of it (Raft §5.3).
+    /// The caller appends the remaining entries. If this log has a different entry at the first remaining index,
+    /// the logs *conflict*, and this log must be truncated there. Otherwise nothing may be removed, because
+    /// `entries` may be only part of the other log (Raft §5.3).
     ///
     /// ```
     /// use quorate_lab::model::{Entry, Index, Log, Term};
@@ -250,10 +250,10 @@ impl Log {
         (after + 1).onward().zip(entries).take_while(has).count()
     }
 
-    /// The last index, up to `bound`, whose term is not above `term`; `None` if it is compacted away. Up to there
-    /// the log may be equal to one that has an entry of `term` at `bound`.
+    /// Returns the last index up to `bound` whose term is at most `term`, or `None` if it has been compacted. This
+    /// is the last index at which this log can match a log that has `term` at `bound`.
     ///
-    /// Terms never fall along a log, so this is a binary search.
+    /// Terms never decrease along a log, so this is a binary search.
     #[must_use]
     pub fn last_not_above(&self, term: Term, bound: Index) -> Option<Index> {
         if bound < self.base.index || term < self.base.term {
@@ -282,14 +282,14 @@ impl Log {
         }
     }
 
-    /// Turns the full tail into a chunk.
+    /// Moves the full buffer of newest entries into an immutable chunk that clones can share.
     #[cold]
     fn seal(&mut self) {
         self.chunks.push(self.tail.as_slice().into());
         self.tail.clear();
     }
 
-    /// Keeps the entries up to and including an index, and removes the rest. The base always stays.
+    /// Removes all entries after index `last`. The compacted prefix is never affected.
     pub fn truncate(&mut self, last: Index) {
         let Some(end) = self.base_at(last.max(self.base.index)) else { return };
         let (whole, rest) = (end.index.0 as usize / CHUNK - self.skipped(), end.index.0 as usize % CHUNK);
@@ -314,7 +314,7 @@ impl Log {
         }
     }
 
-    /// An empty log that continues from a base, as it is kept beside a snapshot.
+    /// Creates an empty log that continues from a snapshot's base.
     #[must_use]
     pub fn restore(base: Base) -> Self {
         let tail = vec![Link::default(); base.index.0 as usize % CHUNK];
@@ -323,7 +323,6 @@ impl Log {
         Self { chunks: Vec::new(), tail, end, base }
     }
 
-    /// The number of chunks that were removed from the front.
     const fn skipped(&self) -> usize {
         self.base.index.0 as usize / CHUNK
     }
@@ -351,8 +350,7 @@ impl Log {
         }
     }
 
-    /// The approximate extra size in bytes of a clone that has begun to differ: the list of chunks and one
-    /// chunk.
+    /// Estimates the extra memory that a clone uses once it diverges, which is the list of chunks plus one chunk.
     #[must_use]
     pub fn weight(&self) -> usize {
         size_of::<Self>() + self.chunks.len() * size_of::<Arc<[Link]>>() + CHUNK * size_of::<Link>()

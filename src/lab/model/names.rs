@@ -1,22 +1,22 @@
-//! Display names of nodes, clients, values and roles. Sentences are generated with `S1`, `c1`, `a` and the protocol's
-//! own words, and get these names once, when they are shown.
+//! Display names for nodes, clients, values and roles. Text is generated with default names such as `S1`, `c1` and
+//! `a`, and the display names are substituted once, just before it is shown.
 
 use super::{ClientId, NodeId, Value};
 use std::ops::Range;
 
-/// The invisible marks around an author's text within a generated one: Unicode's directional isolates.
+/// The invisible characters (Unicode directional isolates) that enclose a scenario author's text within generated text.
 const QUOTES: [char; 2] = ['\u{2068}', '\u{2069}'];
 const SPACES: [char; 2] = [' ', '\u{a0}'];
 
-/// The names of a cluster's nodes. A node without one is called by its id.
+/// The display names of a cluster's nodes. An unnamed node is shown by its ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     nodes: Vec<String>,
-    /// The first one that matches is used.
+    /// Phrase replacements, of which the first match is used.
     pub(super) aliases: Vec<Alias>,
 }
 
-/// A phrase, and the text that is shown in its place. An alias for itself protects a phrase from later aliases.
+/// A phrase and the text that replaces it. Mapping a phrase to itself protects it from later aliases.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alias {
@@ -25,15 +25,16 @@ pub struct Alias {
     pub scope: AliasScope,
 }
 
-/// The places where an alias applies.
+/// The kind of text in which an alias replaces its phrase.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AliasScope {
-    /// Generated text, except within identifiers such as `min-replicas-to-write`.
+    /// The alias applies to generated text, except within identifiers such as `min-replicas-to-write`.
     Prose,
-    /// Generated text, where the punctuation shows that the phrase is a value: `“a”`, `x = a`, `(a)`.
+    /// The alias applies to generated text where the punctuation shows that the phrase is a value, as in `“a”`,
+    /// `x = a` or `(a)`.
     Value,
-    /// An author's text.
+    /// The alias applies to text that the scenario's author wrote.
     Authored,
 }
 
@@ -126,7 +127,7 @@ impl Names {
             .map_or_else(|| node.to_string(), String::clone)
     }
 
-    /// The name of a value, or else its letters.
+    /// Returns a value's display name, or its default letters if it has none.
     #[doc(hidden)]
     #[must_use]
     pub fn value(&self, value: Value) -> String {
@@ -134,7 +135,7 @@ impl Names {
         self.alias(&letters, AliasScope::Value).map_or(letters, str::to_owned)
     }
 
-    /// The letters of the value that is shown as `name`.
+    /// Maps a value's display name back to its default letters. Other names are returned unchanged.
     #[doc(hidden)]
     #[must_use]
     pub fn letters<'a>(&'a self, name: &'a str) -> &'a str {
@@ -153,8 +154,8 @@ impl Names {
         Some(&self.aliases.iter().find(|alias| alias.scope == scope && alias.phrase == phrase)?.shown)
     }
 
-    /// A generated text with the name of each node in place of its id, and with the scenario's words for clients, values
-    /// and roles. No space stays between Chinese characters. Apply it only once, because a name can be another node's id.
+    /// Substitutes the display names of nodes, clients, values and roles into generated text, removing spaces left
+    /// between Chinese characters. Apply it only once, because a name can be another node's ID.
     #[must_use]
     pub fn apply(&self, text: &str) -> String {
         if self.aliases.is_empty() {
@@ -167,14 +168,16 @@ impl Names {
         out
     }
 
-    /// An author's text as it is shown. Only node ids are replaced, unless they are names or the author keeps them.
+    /// Substitutes names into text that the scenario's author wrote. Only node IDs are replaced, except those that
+    /// are themselves names or that the author chose to keep.
     #[doc(hidden)]
     #[must_use]
     pub fn authored(&self, text: &str) -> String {
         self.replaced(text, true)
     }
 
-    /// Marks an author's text, so that [`Self::apply`] treats it as [`Self::authored`] does.
+    /// Wraps an author's text in invisible delimiters, so that [`Self::apply`] treats it as
+    /// [`Self::apply_to_authored`] does.
     #[doc(hidden)]
     #[must_use]
     pub fn quoted(&self, text: &str) -> String {
@@ -199,7 +202,7 @@ impl Names {
         out
     }
 
-    /// The first part of a text, from the byte `start` on, that is shown differently, and its replacement.
+    /// Finds the next byte range at or after `start` that must be replaced, and returns it with its replacement.
     #[doc(hidden)]
     #[must_use]
     pub fn next_replacement(
@@ -222,7 +225,7 @@ impl Names {
         None
     }
 
-    /// The ids that are words of a text, with their places.
+    /// Finds the node IDs that appear as whole words in `text`, with their byte ranges.
     pub fn ids(text: &str) -> impl Iterator<Item = (Range<usize>, NodeId)> {
         text.match_indices('S').filter_map(|(start, _)| Self::id_at(text, start))
     }

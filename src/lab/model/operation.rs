@@ -8,26 +8,29 @@ use std::fmt;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
 pub struct Key(pub u8);
 
-/// A value, shown as letters: `a` to `z`, then `aa`, `ab`… One that a node has made up is a capital, except with `{:#}`.
+/// A value, displayed as letters: `a` to `z`, then `aa`, `ab` and so on. A value that a node invented is displayed
+/// as a capital letter, except with `{:#}`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
 pub struct Value(pub u32);
 
 impl Value {
-    /// The letters of the values that nodes make up: first those of nodes, then those of twins, then that of lies.
+    /// The capital letters that display values that no client wrote: 16 for nodes' empty blocks, 7 for those of
+    /// Byzantine twins, and `X` for a forged value.
     const CAPITALS: &[u8; 24] = b"ABCDEFGHIJKLMNOPZYWVUTSX";
-    /// The first of these values. No client gets that far.
+    /// The start of the range that is reserved for values that nodes invent. Clients never reach it.
     const MADE_UP: u32 = u32::MAX - 27;
 
-    /// The value that a liar puts into a message or an answer: `X`.
+    /// The value that a Byzantine node puts in a forged message or reply. It is displayed as `X`.
     pub const LIE: Self = Self(Self::MADE_UP + 23);
 
-    /// The name of the blocks that a node makes up: `A` for `S1`, `B` for `S2`…, and `Z`, `Y`… for their twins.
+    /// Returns the value that labels a node's own empty blocks: `A` for `S1`, `B` for `S2` and so on, and `Z`, `Y`
+    /// and so on for their twins.
     #[must_use]
     pub const fn of_proposer(node: super::NodeId, is_twin: bool) -> Self {
         Self(Self::MADE_UP + if is_twin { 16 + node.0 % 7 } else { node.0 % 16 } as u32)
     }
 
-    /// The number of the epoch whose colour it has, in pictures that colour values.
+    /// Returns the epoch whose colour is used for this value in diagrams that colour by value.
     #[must_use]
     pub const fn colour(self) -> u32 {
         self.0.wrapping_add(1)
@@ -37,7 +40,7 @@ impl Value {
         Self::CAPITALS.get(self.0.checked_sub(Self::MADE_UP)? as usize).copied().map(char::from)
     }
 
-    /// Reads a value in small letters: `a` to `z`, `aa`…
+    /// Parses a value from lower-case letters, such as `a` or `aa`.
     #[must_use]
     pub fn parse(letters: &str) -> Option<Self> {
         let digit = |letter: u8| letter.is_ascii_lowercase().then(|| u64::from(letter - b'a') + 1);
@@ -48,7 +51,7 @@ impl Value {
 }
 
 impl Key {
-    /// Reads a key as it is shown: `x`, `y`, `z`, `k3`…
+    /// Parses a key's display form, such as `x`, `y`, `z` or `k3`.
     #[must_use]
     pub fn parse(name: &str) -> Option<Self> {
         let place = ["x", "y", "z"].iter().position(|letter| *letter == name);
@@ -67,17 +70,18 @@ pub struct ClientId(pub u16);
 pub struct RequestId {
     /// The client that made it.
     pub client: ClientId,
-    /// The number of the request among this client's, from 1; 0 only in [`Command::NOOP`].
+    /// The client's sequence number for the request, starting at 1. It is 0 only in [`Command::NOOP`].
     pub seq: u32,
 }
 
 impl RequestId {
-    /// The number of clients whose transactions can be numbered.
+    /// The number of client IDs that fit in a transaction number.
     pub(crate) const CLIENTS: u32 = 64;
-    /// The largest request number for which a transaction can be numbered.
+    /// The largest sequence number that fits in a transaction number.
     pub(crate) const SEQ_MAX: u32 = (1 << 19) - 1;
 
-    /// The number of the request as a transaction over shards, from 1; `None` if there are no numbers left.
+    /// Encodes the request ID as a cross-shard transaction number, starting at 1. Returns `None` if the client or
+    /// sequence number is out of range.
     #[must_use]
     pub fn transaction(self) -> Option<u32> {
         let client = u32::from(self.client.0);
@@ -94,47 +98,47 @@ pub enum Op {
     Noop,
     /// Returns the register's value.
     Read {
-        /// The register.
+        /// The register to read.
         key: Key,
     },
     /// Sets the register. For a single-decree protocol: proposes the value.
     Write {
-        /// The register.
+        /// The register to write.
         key: Key,
         /// The new value.
         value: Value,
     },
     /// Sets the register if it holds the expected value.
     Cas {
-        /// The register.
+        /// The register to compare and set.
         key: Key,
-        /// The value it must hold.
+        /// The value that the register must hold for the write to happen.
         expect: Value,
         /// The new value.
         value: Value,
     },
     /// Returns the value that a register had in an earlier version of the whole store.
     ReadAt {
-        /// The register.
+        /// The register to read.
         key: Key,
         /// The version: the number of commands that had changed the store.
         version: u32,
     },
     /// Acquires a lock for the length of a lease.
     Acquire {
-        /// The lock.
+        /// The lock to acquire.
         key: Key,
     },
     /// Renews a lease for its full length. Clients of the simulator never request it.
     Prolong {
-        /// The lock.
+        /// The lock whose lease is renewed.
         key: Key,
         /// The fencing token of the grant.
         token: u32,
     },
     /// Releases a lock.
     Release {
-        /// The lock.
+        /// The lock to release.
         key: Key,
         /// The fencing token of the grant.
         token: u32,
@@ -145,12 +149,12 @@ pub enum Op {
         a: Key,
         /// The second register.
         b: Key,
-        /// The new value of both.
+        /// The value that is written to both registers.
         value: Value,
     },
     /// Changes the voting weights to those of a planned configuration.
     Reweigh {
-        /// The index of the configuration in the run's plan.
+        /// The index of the target voting configuration in the run's list of planned reconfigurations.
         to: u8,
     },
     /// Announces the time on a leader's clock, by which replicas measure leases. Clients never request it.
@@ -168,7 +172,7 @@ pub enum Op {
         /// Whether it is aborted because a node is suspected of having failed.
         suspects: bool,
     },
-    /// Reads or changes the tree of names.
+    /// Reads or changes the file system.
     Tree(TreeOp),
 }
 
@@ -193,7 +197,7 @@ pub enum Outcome {
     Differs,
     /// This node cannot answer. The client should ask the named node, if there is one.
     Redirect(Option<super::NodeId>),
-    /// The request has not taken effect and never will, because the decision was different.
+    /// The request was rejected. It has not taken effect and never will.
     Refused,
     /// The client holds the lock, with this fencing token.
     Granted(u32),
@@ -201,16 +205,16 @@ pub enum Outcome {
     Held,
     /// The values read, if concurrent writes have left several.
     Siblings {
-        /// The first value.
+        /// The first of the concurrently written values.
         first: Value,
-        /// The second value.
+        /// The second of the concurrently written values.
         second: Value,
-        /// The number of further values.
+        /// The number of concurrent values beyond the first two.
         more: u8,
     },
     /// The names in a directory, one bit each; bit 0 is `a`.
     Names(u16),
-    /// The number that the node holds, in thousandths.
+    /// The node's current numeric value in an averaging protocol, in thousandths.
     Level(i32),
     /// The outcome is unknown: the request may have taken effect, may still do so, or never will. The client
     /// does not repeat it.
@@ -222,9 +226,9 @@ pub enum Outcome {
 pub struct Deed {
     /// The request and its operation.
     pub command: Command,
-    /// The time at which the client made it.
+    /// The time at which the client sent the request.
     pub called: Time,
-    /// The time and content of the answer; `None` if there is none, or none yet.
+    /// The time and content of the response, or `None` if there has been no response.
     pub returned: Option<(Time, Outcome)>,
 }
 
@@ -235,7 +239,8 @@ impl Command {
     /// A command that does nothing and belongs to no client.
     pub const NOOP: Self = Self { request: RequestId { client: ClientId(0), seq: 0 }, op: Op::Noop };
 
-    /// A block without a client's request. It has a name, so that two of them can differ, and changes nothing.
+    /// Creates a block that carries no client request and has no effect. `name` distinguishes it from other empty
+    /// blocks.
     #[must_use]
     pub const fn empty_block(name: Value) -> Self {
         Self { op: Op::Write { key: Key(u8::MAX), value: name }, ..Self::NOOP }
@@ -272,7 +277,7 @@ impl Outcome {
 }
 
 impl Op {
-    /// Whether it is that of a [`Command::empty_block`] that a node has named.
+    /// Whether this is the operation of a [`Command::empty_block`] that a node created.
     #[must_use]
     pub fn is_empty_block(self) -> bool {
         matches!(self, Self::Write { key: Key(u8::MAX), value } if value.capital().is_some())
@@ -337,7 +342,9 @@ impl Op {
         }
     }
 
-    /// The operation packed into numbers: a tag, a small number, and two words.
+    /// Encodes the operation for traces and hashes as (variant tag, key, first operand, second operand). Operands
+    /// are values, tokens, paths and the like. An operation without a key uses that byte for flags or an index, and
+    /// unused fields are 0.
     #[must_use]
     #[inline]
     pub const fn pack(self) -> (u8, u8, u32, u32) {
@@ -363,7 +370,8 @@ impl Op {
         }
     }
 
-    /// The operation that [`Op::pack`] packed into these numbers.
+    /// Decodes the result of [`Op::pack`]. `tag` selects the variant, `small` is usually the key, and `one` and
+    /// `other` are the operands.
     #[must_use]
     pub const fn unpack(tag: u8, small: u8, one: u32, other: u32) -> Self {
         let (key, path) = (Key(small), Path(one as u16));
@@ -419,7 +427,7 @@ impl fmt::Display for RequestId {
     }
 }
 
-/// `x=a`, `x?`, `x:a→b`; a no-op is `∅`.
+/// Formats a write as `x=a`, a read as `x?`, a compare-and-set as `x:a→b` and a no-op as `∅`.
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -473,7 +481,7 @@ impl fmt::Display for Outcome {
     }
 }
 
-/// `c2 x? → b (640–655.5 ms)`; without an answer `c2 x=b (640– ms)`.
+/// Formats as `c2 x? → b (640–655.5 ms)`, or as `c2 x=b (640– ms)` if there is no response.
 impl fmt::Display for Deed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { command: Command { request, op }, called, returned } = self;

@@ -1,4 +1,4 @@
-//! The vocabulary in which a protocol declares its picture: a [`Layout`] for the cluster, and a [`Card`] for each node.
+//! The types with which a protocol describes its diagram: a [`Layout`] for the cluster and a [`Card`] for each node.
 //!
 //! A protocol that declares nothing is drawn as a ring of servers, with the logs and values of its
 //! [`Inspection`](super::Inspection).
@@ -16,75 +16,83 @@
 
 use super::{Arg, CellState, Key, Lang, Names, NodeId, NodeSet, Packed, Phase, Spec, Text};
 
-/// The places of a protocol's nodes, and the words on its messages and quorums.
+/// How a protocol's nodes are arranged in the diagram, and how its messages and quorums are labelled.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Layout {
-    /// The groups, from left to right or from top to bottom. Nodes that are in none form a ring of servers.
+    /// The groups of nodes, from left to right or top to bottom. Ungrouped nodes form a ring of servers.
     pub groups: Vec<Group>,
-    /// The labels of messages. Other messages show their [short label](super::MessageWord::label), and a value if
-    /// they carry one.
+    /// The templates for the text drawn on messages in the diagram. A message without a template shows its [short
+    /// label](super::MessageSpec::label), followed by its value if it carries one.
     pub labels: Vec<Label>,
-    /// What the members of a phase's quorum did: `voted for {by}`, `stored {value}`, `promised {epoch}`.
+    /// For each phase, a label that says what the quorum's members did, such as `voted for {by}`, `stored {value}`
+    /// or `promised {epoch}`.
     pub quorums: Vec<(Phase, Text)>,
     /// Whether no quorums are drawn, because the protocol waits for all nodes.
     pub is_unanimous: bool,
-    /// Whether a node's weight is the number that it starts with, and no votes.
+    /// Whether a node's weight is its initial numeric value instead of its number of votes.
     pub has_numbers: bool,
-    /// Whether replicas are promoted from outside. Weights then decide nothing, and in place of quorums the picture shows
-    /// the nodes that hold the last acknowledged write, and those that may be promoted.
+    /// Whether replicas are promoted externally instead of elected. If so, weights have no effect, and instead of
+    /// quorums the diagram shows which nodes hold the last acknowledged write and which can be promoted.
     #[doc(hidden)]
     pub promotes: bool,
-    /// Whether no node counts votes with these settings, although the protocol has a quorum.
+    /// Whether voting weights have no effect with the current settings, although the protocol declares a quorum phase.
     #[doc(hidden)]
     pub ignores_votes: bool,
-    /// Exactly half of the votes of a primary component are enough if they include one of its first `tie_breakers` voters.
+    /// The number of voters, counted from the first, that break ties. A partition with exactly half of the primary
+    /// component's votes has a quorum if it includes one of these voters.
     #[doc(hidden)]
     pub tie_breakers: usize,
-    /// If the groups keep versions: the rule that ends a read-only transaction. Its facts are two keys, each with its value.
+    /// In MVCC protocols, the name of the protocol rule that is traced when a read-only transaction ends. Its
+    /// arguments are the two keys and values read.
     #[doc(hidden)]
     pub snapshot_rule: Option<&'static str>,
-    /// If each server votes for one candidate per epoch: the rule by which it does so. See [`Card::voted_for`].
+    /// The name of the rule that grants a vote, in protocols where each server votes once per epoch. See
+    /// [`Card::voted_for`].
     #[doc(hidden)]
     pub vote_rule: Option<&'static str>,
-    /// Whether the scenario's story has a step for that rule.
+    /// Whether the scenario's narration has a step that describes a node granting its vote.
     #[doc(hidden)]
     pub narrates_votes: bool,
-    /// The name of a server's epoch, if it is not that of the [`Spec`].
+    /// The word for a server's epoch, if it differs from the one in the [`Spec`].
     pub epoch: Option<Text>,
     /// The way in which logs are drawn.
     pub logs: Logs,
-    /// The phase whose quorum chooses the one value of the run, which is then shown beside the nodes.
+    /// In single-decree protocols, the phase whose quorum chooses the value. The chosen value is shown next to the
+    /// nodes.
     pub chosen: Option<Phase>,
-    /// The votes of the nodes that are asked, if a request goes only to the replicas of its key, and those of all keys
-    /// have as many.
+    /// The total votes of one key's replicas. It is set only if requests go to just those replicas and the total is
+    /// the same for every key.
     pub copies: Option<super::Weight>,
-    /// The names that a scenario or recording gives to the first nodes. They replace those of the groups.
+    /// Custom names for the first nodes, from a scenario or recording. They override the names from the groups.
     pub names: Vec<String>,
     /// The scenario's words for clients, values and roles in each language.
     #[doc(hidden)]
     pub aliases: Vec<(Lang, Vec<super::Alias>)>,
-    /// Each node that has a twin, with that twin.
+    /// Each Byzantine node, paired with its twin (a second instance with the same identity).
     twins: Vec<(NodeId, NodeId)>,
 }
 
-/// Nodes that have the same job, and stand together.
+/// Nodes that have the same function and are drawn together.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Group {
-    /// The members.
+    /// The nodes in the group.
     pub nodes: NodeSet,
     /// The way in which each member is drawn.
     pub body: Body,
     /// The arrangement of the members.
     pub places: Places,
-    /// The heading. `{key}` is the register with the number of the group: `x`, `y`…
+    /// The template for the group's heading in the diagram. `{key}` expands to `x` for the first group, `y` for the
+    /// second, and so on.
     pub title: Option<Text>,
-    /// The name of a member, with `{n}` or `{letter}` for its number in the group, and `{KEY}` as in the title.
+    /// The template for each member's display name. `{n}` and `{letter}` expand to its position in the group, and
+    /// `{KEY}` to `X` for the first group, `Y` for the second, and so on.
     pub name: Option<Text>,
     /// The frame around the group.
     pub frame: Frame,
-    /// The steps through which a member goes, each with the ids of its roles.
+    /// The stages of progress that the diagram shows for each member, in order. Each stage lists the IDs of the
+    /// roles that belong to it.
     pub steps: &'static [&'static [&'static str]],
 }
 
@@ -92,11 +100,11 @@ pub struct Group {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Body {
-    /// A circle, with the chips of its card below it.
+    /// A circle, with the values from the node's card below it.
     Server,
-    /// A card with a row for each fact.
+    /// A card with one row for each part of the node's state.
     Card,
-    /// The card of a client. It stands for the clients of the scenario, which get no figures of their own.
+    /// A client's card. It represents the scenario's clients, which are then not drawn separately.
     Client,
     /// The card of a storage device.
     Storage,
@@ -106,7 +114,7 @@ pub enum Body {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Places {
-    /// A column; a row on a phone.
+    /// A column, or a row on a phone.
     Line,
     /// A ring, clockwise from the top.
     Ring,
@@ -126,8 +134,8 @@ pub enum Frame {
     None,
     /// A box.
     Box,
-    /// A box whose members replicate one state. The log and card of the member that is furthest ahead are shown once,
-    /// at its foot.
+    /// A box whose members replicate the same state. Only the most up-to-date member's log and card are shown, at
+    /// the bottom of the box.
     Replicated,
 }
 
@@ -140,37 +148,39 @@ pub enum Logs {
     Epochs,
     /// Aligned by index, each entry with its epoch and its number in that epoch.
     Counters,
-    /// Not at all, and neither are the quorums that store their entries.
+    /// Neither logs nor the quorums that store their entries are drawn.
     Hidden,
 }
 
-/// The text on a message.
+/// The template for a message's label in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Label {
-    /// The [name](super::MessageWord::name) of the message. It takes the first label whose facts it has.
+    /// The [name](super::MessageWord::name) of the message. A message uses the first label whose placeholders it
+    /// can fill.
     pub message: &'static str,
-    /// The text, with a `{fact}` for each value.
+    /// The label's text, with placeholders for the message's arguments.
     pub text: Text,
-    /// The entries of the sender's log that `{log}` stands for: the fact with an index, the distance from it to the
-    /// first entry, and the fact with their number.
+    /// Locates the entries in the sender's log that `{log}` expands to. The tuple holds the name of the index
+    /// argument, the offset from that index to the first entry, and the name of the count argument.
     pub log: Option<(&'static str, u32, &'static str)>,
 }
 
 impl Label {
-    /// The label of the messages with a name.
+    /// Creates a label for the messages named `message`.
     #[must_use]
     pub const fn new(message: &'static str, text: Text) -> Self {
         Self { message, text, log: None }
     }
 
-    /// Sets [`Self::log`].
+    /// Sets the message arguments that locate the log entries shown in the label. See [`Self::log`].
     #[must_use]
     pub const fn with_log(self, index: &'static str, offset: u32, count: &'static str) -> Self {
         Self { log: Some((index, offset, count)), ..self }
     }
 
-    /// The first fact that the label needs and that is not among these.
+    /// Returns the first message argument that the label's template needs but that is missing from `facts`, the
+    /// message's declared arguments.
     #[must_use]
     pub fn lacks(&self, facts: &[(&str, super::ArgKind)]) -> Option<&'static str> {
         let texts = Lang::ALL.iter().flat_map(|lang| self.text.get(*lang).split('{').skip(1));
@@ -183,38 +193,38 @@ impl Label {
 }
 
 impl Group {
-    /// A group without a title or a frame. Servers stand in a ring, and cards in a line.
+    /// Creates a group without a title or frame. Servers are arranged in a ring, and cards in a line.
     #[must_use]
     pub fn new(nodes: NodeSet, body: Body) -> Self {
         let places = if body == Body::Server { Places::Ring } else { Places::Line };
         Self { nodes, body, places, title: None, name: None, frame: Frame::None, steps: &[] }
     }
 
-    /// Sets [`Self::places`].
+    /// Sets how the group's nodes are arranged, such as in a ring or a line.
     #[must_use]
     pub fn placed(self, places: Places) -> Self {
         Self { places, ..self }
     }
 
-    /// Sets [`Self::title`].
+    /// Sets the group's heading in the diagram. See [`Self::title`].
     #[must_use]
     pub fn titled(self, title: Text) -> Self {
         Self { title: Some(title), ..self }
     }
 
-    /// Sets [`Self::name`].
+    /// Sets the template for the members' display names. See [`Self::name`].
     #[must_use]
     pub fn named(self, name: Text) -> Self {
         Self { name: Some(name), ..self }
     }
 
-    /// Sets [`Self::frame`].
+    /// Sets the frame that is drawn around the group.
     #[must_use]
     pub fn framed(self, frame: Frame) -> Self {
         Self { frame, ..self }
     }
 
-    /// Sets [`Self::steps`].
+    /// Sets the stages of progress shown for each member, as lists of role IDs. See [`Self::steps`].
     #[must_use]
     pub fn stepping(self, steps: &'static [&'static [&'static str]]) -> Self {
         Self { steps, ..self }
@@ -222,7 +232,7 @@ impl Group {
 }
 
 impl Layout {
-    /// A ring of cards.
+    /// Creates a layout that draws each node as a card with its state, arranged in a ring.
     #[must_use]
     pub fn cards(nodes: usize) -> Self {
         Self::default().group(Group::new(NodeSet::full(nodes), Body::Card).placed(Places::Ring))
@@ -236,51 +246,52 @@ impl Layout {
         self
     }
 
-    /// Adds labels of messages.
+    /// Adds templates for the text drawn on messages in the diagram.
     #[must_use]
     pub fn labels(mut self, labels: &[Label]) -> Self {
         self.labels.extend_from_slice(labels);
         self
     }
 
-    /// Adds the words on the quorums of a phase.
+    /// Adds the label for a phase's quorums.
     #[must_use]
     pub fn quorum(mut self, phase: Phase, did: Text) -> Self {
         self.quorums.push((phase, did));
         self
     }
 
-    /// Sets [`Self::is_unanimous`].
+    /// Declares that the protocol waits for all nodes, so that no quorums are drawn.
     #[must_use]
     pub fn unanimous(self) -> Self {
         Self { is_unanimous: true, ..self }
     }
 
-    /// Sets [`Self::has_numbers`].
+    /// Declares that each node's weight is its initial numeric value instead of its number of votes.
     #[must_use]
     pub fn numbers(self) -> Self {
         Self { has_numbers: true, ..self }
     }
 
-    /// Sets [`Self::epoch`].
+    /// Sets the word that the diagram uses for a server's epoch.
     #[must_use]
     pub fn epoch(self, name: Text) -> Self {
         Self { epoch: Some(name), ..self }
     }
 
-    /// Sets [`Self::logs`].
+    /// Sets how the nodes' logs are drawn.
     #[must_use]
     pub fn logs(self, logs: Logs) -> Self {
         Self { logs, ..self }
     }
 
-    /// Sets [`Self::chosen`].
+    /// Sets the phase whose quorum chooses the value in a single-decree protocol, so that the diagram can show the
+    /// chosen value.
     #[must_use]
     pub fn choosing(self, phase: Phase) -> Self {
         Self { chosen: Some(phase), ..self }
     }
 
-    /// The layout of a cluster of `nodes`, in which each node is in exactly one group.
+    /// Completes the layout for a cluster of `nodes` nodes, so that each node is in exactly one group.
     #[must_use]
     pub fn completed(mut self, nodes: usize) -> Self {
         let all = NodeSet::full(nodes);
@@ -288,7 +299,8 @@ impl Layout {
         groups.fold(self, |layout, group| layout.group(Group { nodes: group.nodes.and(all), ..group }))
     }
 
-    /// Adds the twin of a node to a complete layout. It joins the node's group, unless that has a fixed pattern.
+    /// Adds the second instance (twin) of a Byzantine node to a complete layout. The twin joins the node's group if
+    /// that is a ring or a line, and otherwise gets its own group.
     #[must_use]
     pub fn with_twin(mut self, node: NodeId, twin: NodeId) -> Self {
         self.twins.push((node, twin));
@@ -321,7 +333,7 @@ impl Layout {
                 names.set(node, name.with(lang, &[("n", &(number + 1)), ("letter", &letter), ("KEY", &key)]));
             }
         }
-        // A node gives up the name of its job if another node was given that name.
+        // Drop a node's default name if the same name was explicitly given to a node.
         for node in NodeId::all(self.groups.iter().map(|group| group.nodes.len()).sum()) {
             let own = names.of(node);
             if self.names.iter().any(|given| given.eq_ignore_ascii_case(&own)) {
@@ -338,7 +350,8 @@ impl Layout {
         names
     }
 
-    /// A sentence about the first thing that the layout names and the protocol does not have.
+    /// Returns an error message for the first role, phase, message or argument that the layout refers to but the
+    /// protocol lacks.
     #[must_use]
     pub fn mistake(&self, spec: &Spec) -> Option<String> {
         let mut roles = self.groups.iter().flat_map(|group| group.steps.iter().copied().flatten());
@@ -362,7 +375,7 @@ impl Layout {
     }
 }
 
-/// The state that the picture shows at a node. If it always has the same rows, the node keeps its size.
+/// The state that the diagram shows for a node. Always provide the same rows to keep the node's size stable.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Card {
@@ -377,28 +390,29 @@ pub struct Card {
     /// The number of controllers that must agree on a promotion, if a majority is not enough.
     #[doc(hidden)]
     pub quorum: usize,
-    /// Whether it would not let itself be promoted.
+    /// Whether this node would refuse to be promoted.
     #[doc(hidden)]
     pub bars_itself: bool,
-    /// The end of the part of its log that survives a power cut, if that is not all of it.
+    /// The last log index that would survive a power failure, or `None` if the whole log would.
     #[doc(hidden)]
     pub flushed: Option<super::Index>,
-    /// At a leader: each follower with its `nextIndex` and `matchIndex`.
+    /// Each follower's `nextIndex` and `matchIndex`, if this node is a leader.
     #[doc(hidden)]
     pub progress: Vec<(NodeId, super::Index, super::Index)>,
 }
 
-/// A fact on a card.
+/// A labelled row of values on a node's card.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The name of the fact.
+    /// The row's label.
     pub label: Text,
-    /// Its values; a dash is shown if there are none.
+    /// The row's values. A dash is shown if there are none.
     pub chips: Vec<Chip>,
-    /// The filled share of a bar below the row, from 0 to 1: the rest of a lease, or a level.
+    /// The filled fraction, from 0 to 1, of a bar below the row. It shows a lease's remaining time or a numeric level.
     pub bar: Option<f64>,
-    /// The index of the chip that stands for the line of a snapshot. A refused one says that a read had none.
+    /// The index of the value badge that marks where a snapshot read cuts off the row's versions. If that badge is
+    /// in the refused state, the read had no snapshot.
     #[doc(hidden)]
     pub cut: Option<usize>,
 }
@@ -409,47 +423,47 @@ impl Card {
         self.rows.push(Row { label, chips: chips.into_iter().collect(), bar: None, cut: None });
     }
 
-    /// Adds a row with a bar.
+    /// Adds a row with a progress bar that is filled to `share`, from 0 to 1.
     pub fn bar(&mut self, label: Text, chip: Option<Chip>, share: f64) {
         self.rows.push(Row { label, chips: chip.into_iter().collect(), bar: Some(share), cut: None });
     }
 }
 
-/// A term, ballot, tag, token or value, or several of them.
+/// A small badge on a node's card that shows one or more terms, ballots, tags, tokens or values.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Chip {
-    /// The values.
+    /// The values that the badge shows, in order.
     pub parts: Vec<Arg>,
-    /// The text, with `{0}`, `{1}`… for the values; `None`: they are joined by dots.
+    /// A template with `{0}`, `{1}` and so on for the values. If it is `None`, the values are joined by dots.
     pub text: Option<Text>,
-    /// The packed epoch whose colour it has; 0 for none.
+    /// The packed epoch that determines the chip's colour, or 0 for no colour.
     pub epoch: u32,
     /// A settled chip is filled, a pending one dashed, and a refused one red.
     pub state: CellState,
 }
 
 impl Chip {
-    /// A settled value without a colour.
+    /// Creates a filled, uncoloured chip that shows a value.
     #[must_use]
     pub fn of(value: impl Into<Arg>) -> Self {
         Self { parts: vec![value.into()], text: None, epoch: 0, state: CellState::Settled }
     }
 
-    /// An epoch in its colour.
+    /// Creates a chip that shows an epoch in that epoch's colour.
     #[must_use]
     pub fn epoch(epoch: impl Packed) -> Self {
         Self::of(epoch).coloured(epoch)
     }
 
-    /// Adds a value.
+    /// Appends a value to those that the badge shows.
     #[must_use]
     pub fn and(mut self, value: impl Into<Arg>) -> Self {
         self.parts.push(value.into());
         self
     }
 
-    /// Names the register that the chip is about, unless that is the first, `x`.
+    /// Prefixes the chip with a register's key, unless it is the first key, `x`.
     #[must_use]
     pub fn keyed(mut self, key: Option<&Key>) -> Self {
         if let Some(key) = key.filter(|key| key.0 > 0) {
@@ -458,7 +472,7 @@ impl Chip {
         self
     }
 
-    /// Sets [`Self::text`].
+    /// Sets the template that formats the badge's values. See [`Self::text`].
     #[must_use]
     pub fn worded(self, text: Text) -> Self {
         Self { text: Some(text), ..self }

@@ -14,8 +14,8 @@ use std::sync::Arc;
 /// An algorithm as it runs on a single node. It does no I/O and uses no randomness: the same state and the
 /// same input give the same new state and the same effects.
 ///
-/// A node changes only in [`Protocol::step`]. It draws no random number (a timer carries a range, and the
-/// simulator draws from it) and reads no clock but [`Turn::now`], which may drift.
+/// A node changes only in [`Protocol::step`]. It generates no random numbers, because the simulator picks each
+/// timer's duration from a range. Its only clock is [`StepContext::now`], which may drift.
 pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// The messages that nodes send each other.
     type Message: Message;
@@ -29,25 +29,25 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// The protocol's names, phases, settings and texts.
     const SPEC: &'static Spec;
 
-    /// The description in one run, for a protocol whose messages, timers or roles depend on its configuration.
+    /// Returns the spec for one run. Override this if the messages, timers or roles depend on the configuration.
     fn spec_in(_config: &Self::Config) -> &'static Spec {
         Self::SPEC
     }
 
-    /// The time that a step takes, as a multiple of an ordinary one. Above 1, a run is computed in smaller slices, and the
-    /// picture asks [`Protocol::awaits`] before it tries an answer on a copy of the node.
+    /// The CPU cost of a step, relative to a typical protocol. If it is above 1, runs are computed in smaller
+    /// slices, and the diagram calls [`Protocol::awaits`] before it tests a reply on a copy of the node.
     const STEP_COST: u32 = 1;
 
-    /// Whether a client may repeat a request that changes state at another node when no answer comes: the
-    /// protocol applies it at most once. If false, the client gives up and takes the outcome for unknown,
-    /// because a second attempt might take effect after other clients have overwritten the first.
+    /// Whether a client may retry an unanswered write at another node, because the protocol applies it at most
+    /// once. If false, the client gives up and treats the outcome as unknown, because a retry might take effect
+    /// after other clients have overwritten the first attempt.
     const RETRIES: bool = true;
 
-    /// Whether a node's decisions and answers rest on replies of a quorum, each of which is sent after a
-    /// write to disk. If false, they rest on the node's own disk, and wait for it.
+    /// Whether decisions and client replies are backed by a quorum whose members each wrote to disk before
+    /// responding. If false, they rely on the node's own disk, and are held until its writes complete.
     const BY_QUORUM: bool = false;
 
-    /// The configuration that a validated set-up describes.
+    /// Builds the configuration from a validated setup.
     fn configure(setup: &Setup<'_>) -> Self::Config;
 
     /// Whether answers must be linearizable with these settings, in a protocol that is linearizable with the
@@ -59,19 +59,19 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Whether the protocol changes the voting weights through its own messages ([`Op::Reweigh`]).
     const RECONFIGURES: bool = false;
 
-    /// Tells the protocol, before a run, all configurations that may follow; [`Op::Reweigh`] refers to them
-    /// by their index in this list. Changes made by hand need no support from the protocol: its nodes are
-    /// given another configuration.
+    /// Passes all planned configurations to the protocol before a run. [`Op::Reweigh`] refers to them by their
+    /// index in this list. Manual changes need no protocol support, because the nodes are simply given a new
+    /// configuration.
     fn plan(_config: &mut Self::Config, _changes: &[Rule]) {}
 
-    /// The configuration that this node uses. The default is the one it was given; a protocol that
-    /// reconfigures itself may know a later one.
+    /// Returns the voting configuration that this node currently uses. By default, it is the initial one, but a
+    /// protocol that reconfigures itself may know a later one.
     fn in_force(&self) -> InForce {
         InForce::default()
     }
 
-    /// The rule by which this node counts quorums, if the protocol derives its own from the set-up, for example
-    /// one per group of nodes. `None`: that of the run's configuration.
+    /// Returns the node's quorum rule if the protocol derives its own, for example one per group of nodes. `None`
+    /// means that the node uses the run's rule.
     fn counts_by(_config: &Self::Config, _node: NodeId) -> Option<&Rule> {
         None
     }
@@ -83,68 +83,70 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// reason.
     fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>);
 
-    /// Handles a client's request together with the context that the client got with earlier answers for this
-    /// key ([`Turn::reply_with`]). Protocols that return no context need not implement this.
+    /// Handles a client request together with the context from earlier replies for the same key
+    /// ([`StepContext::reply_with`]). Protocols that return no context need not implement this.
     fn asked(&mut self, id: RequestId, op: Op, _context: Option<&Context>, turn: &mut Turn<'_, Self>) {
         self.step(Input::Request { id, op }, turn);
     }
 
-    /// Takes on a given starting state, which is already on disk. It is called after the node's first start only, with the
-    /// states of all nodes.
+    /// Adopts the scenario's starting state, which is already on disk. This is called only after the node's first
+    /// start, with the states of all nodes.
     #[doc(hidden)]
     fn set_initial(&mut self, _nodes: &[super::InitialNode], _turn: &mut Turn<'_, Self>) {}
 
-    /// Makes the node try to lead at once. It is called after the first start of the [node that leads
-    /// first](super::Topology::leader).
+    /// Makes the node try to become leader immediately. This is called after the first start of the [initial
+    /// leader](super::Topology::leader).
     fn lead(&mut self, _turn: &mut Turn<'_, Self>) {}
 
-    /// Prepares for a clean stop. All writes then reach the disk, the messages that waited for them leave, and the node
-    /// goes down.
+    /// Prepares for a clean shutdown. Afterwards, all writes are flushed, the messages that were waiting for them
+    /// are sent, and the node stops.
     fn leave(&mut self, _turn: &mut Turn<'_, Self>) {}
 
     /// Whether a clean shutdown waits until the messages in flight are delivered.
     #[doc(hidden)]
     const DRAINS: bool = true;
 
-    /// What the operating system sends when the node's process is killed: the resets of its connections.
+    /// Sends the connection resets that the operating system would send when the node's process is killed.
     #[doc(hidden)]
     const RESETS: Option<fn(&mut Self, &mut Turn<'_, Self>)> = None;
 
-    /// The part of a node that is a process of its own beside the database, if there is one.
+    /// Selects the inputs for the node's failover agent, if it has one. The agent is a separate process next to the
+    /// database, such as Patroni.
     #[doc(hidden)]
     const AGENT: Option<Agent<Self>> = None;
 
-    /// Tells a twin, after each start, that it is one. It goes on following the protocol, but where it has a free
-    /// choice, it can choose differently from its node.
+    /// Informs an instance, after each start, that it is the twin of a Byzantine node. It still follows the
+    /// protocol, but may choose differently from the original wherever the protocol allows a choice.
     fn become_twin(&mut self, _turn: &mut Turn<'_, Self>) {}
 
-    /// The weight of the nodes whose equal answers a client waits for. With 0, it believes the first answer.
+    /// Returns the total weight of matching replies that a client waits for. If it is 0, the client accepts the
+    /// first reply.
     fn vouchers(_config: &Self::Config) -> Weight {
         Weight(0)
     }
 
-    /// What the node `me` needs now to acknowledge a write of `key`. Outages are derived from it.
+    /// Returns what node `me` currently needs in order to acknowledge a write to `key`. This is used to detect outages.
     #[doc(hidden)]
     fn write_path(&self, _config: &Self::Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
         WritePath::QUORUM
     }
 
-    /// The node's state for checkers and the picture. It only borrows, so that it is cheap to call.
+    /// Returns a cheap, borrowed view of the node's state for the checkers and the diagram.
     fn inspect(&self) -> Inspection<'_>;
 
-    /// The votes for the quorum that this node is gathering; `None` if it gathers none.
+    /// Returns the votes collected so far, or `None` if the node is not waiting for a quorum.
     fn gathering(&self, _config: &Self::Config) -> Option<Gathering> {
         None
     }
 
-    /// Whether an answer is one to the question of [`Protocol::gathering`]. The answer is of the same epoch, and its
-    /// sender is not counted yet. With `None`, the picture tries the answer on a copy of the node, so implement this
-    /// if many questions are open at once.
+    /// Whether a reply counts towards the quorum of [`Protocol::gathering`]. The reply is from the same epoch, and
+    /// its sender has not been counted yet. If this returns `None`, the diagram tests the reply on a copy of the
+    /// node, so implement it if many requests can be outstanding at once.
     fn awaits(&self, _message: &Self::Message) -> Option<bool> {
         None
     }
 
-    /// Whether the state has grown so large that further steps would take too long. The run then stops as too long.
+    /// Whether the state has grown so large that further steps would be too slow. If so, the run is stopped early.
     fn is_overgrown(&self) -> bool {
         false
     }
@@ -152,13 +154,14 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Appends the whole state to `out`, line by line, for the inspector.
     fn fields(&self, _config: &Self::Config, _out: &mut Vec<Field>) {}
 
-    /// The state that has no fixed [fields](Protocol::fields): each name, its value as text, and whether it is on disk.
+    /// Returns the state that has no fixed [fields](Protocol::fields), as tuples of a name, a formatted value and
+    /// whether it is on disk.
     fn variables(&self, _config: &Self::Config) -> Vec<(String, String, bool)> {
         Vec::new()
     }
 
-    /// The operation that a client requests when all states of a small system are explored: it writes `a` for
-    /// `count` 0, then `b`, and so on.
+    /// Returns the client operation that the model checker submits. By default, it writes `a` for `count` 0, then
+    /// `b`, and so on.
     fn asks(count: u8) -> Op {
         Op::Write { key: Key(0), value: Value(count.into()) }
     }
@@ -168,68 +171,73 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         all
     }
 
-    /// Appends the state that the node holds besides a log to `out`, in the order of the table.
+    /// Appends the node's cells of the state table to `out`, in display order. The log is not included.
     fn cells(&self, _config: &Self::Config, _out: &mut Vec<Cell>) {}
 
-    /// The places of the nodes in the picture, and the words on messages and quorums.
+    /// Returns the arrangement of the nodes in the diagram, and the labels for messages and quorums.
     fn layout(_config: &Self::Config) -> Layout {
         Layout::default()
     }
 
-    /// Adds the rows that the picture shows at this node; `now` is the time on its clock. A node without rows shows
-    /// its log, or else its first [cells](Protocol::cells).
+    /// Adds the rows that the diagram shows for this node. `now` is the node's local time. A node without rows
+    /// shows its log, or else its first [cells](Protocol::cells).
     fn card(&self, _config: &Self::Config, _now: LocalTime, _card: &mut Card) {}
 
-    /// How a message counts for documents that give messages by number. Only protocols of release 788d53ce need it.
+    /// Returns how release 788d53ce numbered this message, for scenario files that refer to messages by number.
+    /// Only protocols from that release need this.
     #[doc(hidden)]
     fn numbering(_config: &Self::Config, _from: NodeId, _to: NodeId, _message: &Self::Message) -> Numbering {
         Numbering::Next
     }
 }
 
-/// The input that goes to a node's agent, and waits while only the agent pauses.
+/// Selects the inputs that go to a node's failover agent, a separate process such as Patroni. They are delayed
+/// while only the agent is paused.
 #[doc(hidden)]
 #[derive(Debug)]
 pub struct Agent<P: Protocol> {
-    /// Whether a message is for the agent.
+    /// Returns whether a message is handled by the node's failover agent instead of its database process.
     pub receives: fn(&P::Message) -> bool,
-    /// Whether a timer is the agent's.
+    /// Returns whether a timer belongs to the node's failover agent instead of its database process.
     pub times: fn(P::Timer) -> bool,
 }
 
-/// How release 788d53ce numbered a message.
+/// How a message counts in the numbering of release 788d53ce, which old scenario files use to refer to messages.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Numbering {
-    /// It got the next number.
+    /// The message takes the next sequence number in the numbering that old scenario files use.
     Next,
-    /// It was not sent.
+    /// The message has no number in old scenario files, because release 788d53ce did not send it.
     Without,
-    /// The first message of a round on each link is part of a broadcast that included the sender.
+    /// For the numbering in old scenario files, the first message of a round on each link counts as part of a
+    /// broadcast that also went to the sender.
     AlsoToItself {
-        /// From 1; a sender's rounds only grow.
+        /// The sender's round, which starts at 1 and never decreases.
         round: u32,
     },
 }
 
-/// The configuration a node uses, by its place in the run's list of configurations.
+/// The voting configuration that a node currently uses, as an index into the run's list of planned reconfigurations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub struct InForce {
-    /// 0 for the configuration that the node was given, otherwise the number of the planned change, from 1.
+    /// The voting configuration in force: 0 for the initial one, otherwise the 1-based number of a planned
+    /// reconfiguration.
     pub now: u8,
-    /// The number of the planned change, from 1, that is under way: its quorums are needed as well.
+    /// The 1-based number of the reconfiguration that is in progress (joint consensus), if any. Its quorums are
+    /// required as well.
     pub next: Option<u8>,
 }
 
-/// The set-up of a run. All of it has been validated.
+/// The validated quorum rule and settings from which a protocol builds its configuration.
 #[derive(Clone, Copy, Debug)]
 pub struct Setup<'a> {
     /// The weight of each node, and the threshold of each phase of the protocol.
     pub rule: &'a Rule,
     /// The protocol's settings and flaws.
     pub settings: &'a Settings,
-    /// The weights that the run began with, if an operator has edited the files of a running cluster since.
+    /// The run's original weights, if an operator has since edited the running cluster's configuration.
     pub began: Option<&'a [u8]>,
 }
 
@@ -240,8 +248,8 @@ impl<'a> Setup<'a> {
         Self { rule, settings, began: None }
     }
 
-    /// The weights by which data was distributed among the nodes. Voting weights may be changed by hand
-    /// later, but the data stays where it is.
+    /// Returns the weights that determine data placement. These are the initial weights, because changing the
+    /// voting weights manually does not move data.
     #[must_use]
     pub fn dealt(&self) -> &'a [u8] {
         self.began.unwrap_or(self.rule.weights())
@@ -258,7 +266,7 @@ pub enum Input<P: Protocol> {
         /// The message.
         message: P::Message,
     },
-    /// A timer ran out.
+    /// A timer fired.
     Timer(P::Timer),
     /// A client made a request.
     Request {
@@ -271,12 +279,12 @@ pub enum Input<P: Protocol> {
 
 /// An action that a node asks for; actions are carried out in order.
 ///
-/// Disk writes take time. Only effects that promise durability wait for them ([`Effect::waits`]): until
-/// everything the node wrote before, in earlier steps too, is on disk. All others happen at once, so that a
-/// crash may lose a write although a later effect has already happened.
+/// Disk writes take time. Effects that imply durability ([`Effect::waits`]) are held until all of the node's
+/// earlier writes, including those of previous steps, are on disk. All other effects happen immediately, so a crash
+/// can lose a write even though a later effect has already happened.
 #[derive(Clone, Debug)]
-// With a tag of a whole word, the fields are copied at the offsets at which they were just written. Otherwise each copy
-// waits for these writes.
+// With a word-sized tag, fields are copied at the same offsets at which they were just written. Otherwise, each
+// copy stalls until those writes complete.
 #[repr(usize)]
 pub enum Effect<P: Protocol> {
     /// Sends a message. A message to the node itself is delivered next, and never lost.
@@ -288,9 +296,9 @@ pub enum Effect<P: Protocol> {
     },
     /// Starts a timer, or restarts it.
     SetTimer {
-        /// The timer.
+        /// The timer to start.
         timer: P::Timer,
-        /// The range that its length is drawn from, measured by the node's own clock.
+        /// The range from which the timer's duration is chosen at random, measured by the node's own clock.
         range: SpanRange,
     },
     /// Stops a timer.
@@ -315,7 +323,7 @@ pub enum Effect<P: Protocol> {
         /// report it).
         entry: Entry,
     },
-    /// Names the rule that fired, with the facts it used.
+    /// Records in the trace which protocol rule explains the node's action, with the rule's arguments.
     Because(Fact),
 }
 
@@ -348,10 +356,10 @@ impl<P: Protocol> Effects<P> {
     /// Adds an effect.
     ///
     /// # Panics
-    /// After two million effects of one step, so that an endless loop does not fill the memory.
+    /// Panics after two million effects in one step, so that an infinite loop cannot exhaust memory.
     #[inline]
     pub fn push(&mut self, effect: Effect<P>) {
-        // After a loop, the compiler knows that there is room, and builds the effect in place.
+        // With `while` instead of `if`, the compiler knows that there is spare capacity and builds the effect in place.
         while self.list.len() == self.list.capacity() {
             self.grow();
         }
@@ -380,14 +388,14 @@ impl<P: Protocol> Effects<P> {
     }
 }
 
-/// The surroundings of one step: the node's id, configuration and clock, and the list for its effects.
+/// The context of one step: the node's ID, configuration and clock, and the list that collects its effects.
 ///
-/// A node acts on the world only through the methods of its turn. Each adds an [`Effect`] to the list.
+/// A node affects the outside world only through this context's methods, each of which adds an [`Effect`] to the list.
 #[derive(Debug)]
 pub struct Turn<'a, P: Protocol> {
     /// The id of the node.
     pub me: NodeId,
-    /// Everything fixed for the run.
+    /// The protocol's configuration for the run, such as its quorum rule and timeouts.
     pub config: &'a P::Config,
     /// The time on the node's own clock.
     pub now: LocalTime,
@@ -396,7 +404,7 @@ pub struct Turn<'a, P: Protocol> {
 }
 
 impl<P: Protocol> Turn<'_, P> {
-    /// Gives the reason for what the node does.
+    /// Records in the trace which protocol rule explains the node's action.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn because(&mut self, rule: impl Into<Fact>) {
         self.out.push(Effect::Because(rule.into()));
@@ -428,7 +436,7 @@ impl<P: Protocol> Turn<'_, P> {
     /// Applies a write to the node's own copy and asks for it to be made durable.
     #[inline]
     pub fn persist(&mut self, durable: &mut P::Durable, write: <P::Durable as Durable>::Write) {
-        // Applied from its place in the list, which saves a copy.
+        // Apply the write by reference from the list to avoid a copy.
         self.out.push(Effect::Persist(write));
         if let Some(Effect::Persist(write)) = self.out.list.last() {
             durable.apply(write);
@@ -452,7 +460,7 @@ impl<P: Protocol> Turn<'_, P> {
         self.out.push(Effect::Decide { slot, entry: entry.into() });
     }
 
-    /// A turn of the same node at the same time, for another protocol that runs inside this one.
+    /// Creates a context with the same node and time for a protocol that is embedded in this one.
     pub fn inner<'b, I: Protocol>(&self, config: &'b I::Config, out: &'b mut Effects<I>) -> Turn<'b, I> {
         Turn { me: self.me, config, now: self.now, out }
     }
@@ -460,24 +468,24 @@ impl<P: Protocol> Turn<'_, P> {
 
 /// A protocol's messages.
 pub trait Message: Clone + Debug + Eq + Hash + 'static {
-    /// The message as a fact: its index in [`Spec::messages`] and its values. The first value is the epoch
-    /// (term or ballot), which gives the message its colour.
+    /// Encodes the message for the trace, as its index in [`Spec::messages`] and its arguments. The first argument
+    /// is the epoch (term or ballot), which determines the message's colour.
     fn brief(&self) -> Fact;
     /// Whether the receiver may rely on state that the sender has written, as with a vote, an acknowledgement
     /// or a number that must be used only once. Such a message is sent when all earlier writes are on disk;
     /// others are sent at once.
     fn promises(&self) -> bool;
-    /// The approximate size in bytes of the commands, log entries, versions or snapshot that it carries
-    /// besides its facts.
+    /// Returns the approximate size in bytes of the payload, such as commands, log entries, versions or a snapshot.
+    /// The trace arguments are not included.
     fn bulk(&self) -> u32 {
         0
     }
-    /// Changes the message as a liar would, and returns whether that is possible. For a message that `variants!`
-    /// declares, this is [`Forge::forge`](super::Forge::forge).
+    /// Alters the message as a Byzantine node would, and returns whether that was possible. For messages declared
+    /// with `variants!`, this is [`Forge::forge`](super::Forge::forge).
     fn lie(&mut self, _how: Forgery) -> bool {
         false
     }
-    /// The vote that the sender signs with it, if any.
+    /// Returns the signed vote that the message carries, if any.
     fn vote(&self) -> Option<SignedVote> {
         None
     }
@@ -485,7 +493,7 @@ pub trait Message: Clone + Debug + Eq + Hash + 'static {
 
 /// A protocol's timers.
 pub trait TimerKind: Copy + Debug + Eq + Hash + 'static {
-    /// Its index in [`Spec::timers`].
+    /// Returns the timer's index in [`Spec::timers`].
     fn code(self) -> u8;
     /// The timer at an index of [`Spec::timers`]; `None` if there is none.
     fn from_code(code: u8) -> Option<Self>;
@@ -495,9 +503,10 @@ pub trait TimerKind: Copy + Debug + Eq + Hash + 'static {
 pub trait Durable: Clone + Debug + Default + Eq + Hash + 'static {
     /// A single write, which holds only the change.
     type Write: Clone + Debug + 'static;
-    /// Makes the disk of a node that starts a run with a log; `None` if the protocol cannot start so.
+    /// Builds the durable state of a node that starts with a non-empty log. It is `None` if the protocol does not
+    /// support initial logs.
     const WITH_LOG: Option<WithLog<Self>> = None;
-    /// Stores a node's starting state, given those of all nodes. The disk already has its log.
+    /// Stores this node's starting state, given the starting states of all nodes. The log has already been stored.
     #[doc(hidden)]
     fn set_initial(&mut self, _nodes: &[super::InitialNode], _me: NodeId) {}
     /// Applies a write.
@@ -525,8 +534,8 @@ pub trait Durable: Clone + Debug + Default + Eq + Hash + 'static {
     }
 }
 
-/// Makes a disk from the terms of a node's entries ([`Log::of_terms`]), and the highest term of all nodes' entries. The
-/// node must know of that term, so that no leader uses it again unless disks are lost.
+/// A function that builds durable state from the terms of a node's entries ([`Log::of_terms`]) and the highest term
+/// in any node's log. The node must record that term, so that no leader reuses it unless disks are lost.
 pub type WithLog<D> = fn(&[Term], Term) -> D;
 
 /// The disk of a node that forgets everything in a crash.

@@ -1,7 +1,7 @@
-//! Texts that a node makes up during a run, such as the body of a script's message.
+//! Interned strings that nodes produce during a run, such as the body of a script's message.
 //!
-//! A record has no room for a text, so its [`Fact`] carries the text's fingerprint. The text can be looked up, on the
-//! thread of the run, for as long as the run holds the [`Quote`].
+//! A trace record is too small for a string, so its [`Fact`] stores the string's fingerprint. The string can be
+//! looked up on the run's thread for as long as the run holds the [`InternedText`].
 
 use super::{Fact, Fingerprint};
 use std::cell::RefCell;
@@ -9,15 +9,14 @@ use std::collections::BTreeMap;
 use std::hash::Hasher;
 use std::rc::Rc;
 
-/// The most characters of a quote that are shown.
 const SHOWN_MAX: usize = 400;
 
 thread_local! {
-    /// The texts by fingerprint, each with the number of its quotes.
+    /// The interned strings and their reference counts, by fingerprint.
     static HELD: RefCell<BTreeMap<u64, (Rc<str>, usize)>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// A text that facts can refer to while it is held.
+/// A handle to an interned string. Trace records can refer to the string while the handle exists.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Quote {
     fingerprint: u64,
@@ -25,7 +24,7 @@ pub struct Quote {
 }
 
 impl Quote {
-    /// Holds a text.
+    /// Interns a string.
     #[must_use]
     pub fn new(text: &str) -> Self {
         let mut fingerprint = Fingerprint::after(0);
@@ -44,13 +43,15 @@ impl Quote {
         &self.text
     }
 
-    /// A fact with two words of its own that refers to the text. A rule's sentence shows it as `{quote}`.
+    /// Creates the trace payload for the message or protocol rule `code`, with two numeric arguments and a
+    /// reference to this string. A rule's sentence can show the string as `{quote}`.
     #[must_use]
     pub const fn fact(&self, code: u8, [first, second]: [u32; 2]) -> Fact {
         Fact { code, args: [first, second, (self.fingerprint >> 32) as u32, self.fingerprint as u32] }
     }
 
-    /// A text as one line of at most `most` characters, without those that control a terminal or reorder a line.
+    /// Truncates `text` to one line of at most `most` characters, replacing terminal and bidirectional control
+    /// characters with spaces.
     #[must_use]
     pub fn one_line(text: &str, most: usize) -> String {
         let mut line = String::new();
@@ -87,7 +88,7 @@ impl Drop for Quote {
 }
 
 impl Fact {
-    /// The [text](Quote) that the fact refers to, fit to be shown; `None` if it refers to none.
+    /// Returns the [string](InternedText) that this fact refers to, if any, sanitised for display.
     #[must_use]
     pub fn quote(&self) -> Option<Rc<str>> {
         let fingerprint = u64::from(self.args[2]) << 32 | u64::from(self.args[3]);

@@ -1,105 +1,119 @@
-//! How a protocol's messages and rules form *rounds*: a node asks others, some answer, and it acts on their votes.
+//! Declares how a protocol's messages and rules form *rounds*. In a round, a node sends requests, collects replies
+//! and acts on the votes.
 //!
-//! Rounds are read from the trace, so a protocol declares them in the trace's vocabulary: the names of its
-//! [messages](super::MessageWord), its [rules](super::RuleWord) and their facts. A vote counts, and a round is won, only
-//! if a rule of the asker says so.
+//! Rounds are reconstructed from the trace, so a protocol declares them using the names of its
+//! [messages](super::MessageWord), its [rules](super::RuleWord) and their arguments. A vote is counted, or a round
+//! is won, only when the requester reports a rule that says so.
 
 use super::{Phase, Text};
 
-/// Names of messages, rules or facts.
+/// A list of message, rule or argument names.
 pub type NameList = &'static [&'static str];
 
-/// The rounds of a protocol, or of a part that several protocols share.
+/// Declares how a protocol's messages group into request and reply rounds, such as elections. Several protocols can
+/// share a table.
 #[derive(Debug)]
 pub struct RoundTable {
     /// The kinds of round. A broadcast of any other message forms a round without a tally.
     pub kinds: &'static [RoundKind],
-    /// The rules that a sequence diagram mentions, each with a few words. See [`RoundKind::heading`] for placeholders.
+    /// The notes that sequence diagrams show, each with the names of the protocol rules that it annotates. See
+    /// [`RoundKind::heading`] for the placeholders.
     pub notes: &'static [(NameList, Text)],
 }
 
 /// A kind of round, such as Raft's election.
 #[derive(Debug)]
 pub struct RoundKind {
-    /// The heading. `{fact}` stands for a fact of the request or the opening rule, `{@fact}` for the asker's log entry at
-    /// that index, `{~fact}` for the entry that a node loses there, and `{entry}` for the entry that the round replicates.
+    /// The heading's template. `{fact}` expands to an argument of the request or the opening rule, `{@fact}` to the
+    /// requester's log entry at that index, `{~fact}` to the entry that a node loses at that index, and `{entry}`
+    /// to the entry that the round replicates.
     pub heading: Text,
-    /// The messages that ask. The first one names the round.
+    /// The request messages. The round is named after the first one.
     pub requests: NameList,
-    /// The replies that say yes.
+    /// The reply messages that grant the request.
     pub grants: NameList,
-    /// The replies that say no, and the rules with which a voter refuses even if it sends no reply.
+    /// The reply messages that reject the request, and the rules by which a voter rejects it even without replying.
     pub refusals: NameList,
-    /// Up to three facts that tell the rounds of one asker apart. A message or rule that lacks one matches any value.
+    /// The names of up to three message arguments, such as the term, that distinguish one requester's rounds. If a
+    /// message or protocol rule lacks one of them, any value matches.
     pub subject: NameList,
-    /// How the round refers to its entry, if it replicates one.
+    /// The arguments that locate the round's log entry, if it replicates one.
     pub log: Option<LogFacts>,
-    /// What the asker waits for.
+    /// The replies that the requester waits for.
     pub needs: Needs,
-    /// Whether the requests of all nodes with the same subject form one round, in which each receiver has its own tally.
-    /// Without `grants`, the requests themselves are the votes.
+    /// Whether all nodes' requests with the same `identifying_args` form one round, in which each receiver has its
+    /// own tally. If `granting_replies` is empty, the requests themselves are the votes.
     pub is_all_to_all: bool,
     /// Whether a node counts its own vote without sending itself a message.
     pub counts_itself: bool,
-    /// The rules with which the asker begins a round. If there are none, its first request begins it.
+    /// The names of the protocol rules whose firing starts a round. If there are none, the first request starts it.
     pub opens: NameList,
-    /// The rules with which it counts the message that has just arrived.
+    /// The names of the protocol rules that fire when the requester counts an incoming reply as a vote.
     pub counts: NameList,
-    /// The rules with which it acts on a quorum. They also count the message that has just arrived.
+    /// The names of the protocol rules that fire when the requester has a quorum. They also count the incoming
+    /// reply as a vote.
     pub wins: NameList,
-    /// The fact in which these rules report their votes, if votes can also arrive inside other messages.
+    /// The rule argument that reports the vote count, for rounds in which votes can also arrive inside other messages.
     pub reports: Option<&'static str>,
-    /// The rules with which it concludes from the answers that the round has failed.
+    /// The names of the protocol rules that fire when the requester concludes from the replies that the round has
+    /// failed.
     pub loses: NameList,
-    /// The rules with which it stops waiting. Only the first fact of the subject has to match.
+    /// The names of the protocol rules that fire when the requester stops waiting for replies. Only the first of
+    /// the `identifying_args` has to match.
     pub gives_up: NameList,
-    /// The change of the asker that ends the round without a rule.
+    /// The change in the requester's state that ends the round even if no rule fires.
     pub ends_with: Ending,
 }
 
-/// The facts that hold log indices. An acknowledgement of an index also counts for all earlier ones.
+/// The names of the message and rule arguments that hold log indices. Acknowledging an index also acknowledges all
+/// earlier ones.
 #[derive(Clone, Copy, Debug)]
 pub struct LogFacts {
-    /// The fact of a request that locates its entries, and the distance from it to the first entry.
+    /// The request argument that holds an index, and the offset from that index to the request's first entry.
     pub first: (&'static str, u32),
-    /// The fact with the number of entries. A request without it carries one.
+    /// The argument that holds the number of entries. A request without this argument carries one entry.
     pub count: &'static str,
-    /// The facts with the index in replies and rules. The first that is present applies.
+    /// The names of the arguments that hold the acknowledged log index in replies and protocol rules. The first one
+    /// present is used.
     pub index: NameList,
-    /// Whether winning the round of an index also wins those of all earlier ones.
+    /// Whether reaching a quorum for a log index also completes the replication rounds for all earlier indices.
     pub wins_earlier: bool,
 }
 
-/// What an asker waits for.
+/// The replies that a requester waits for in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Needs {
-    /// Nothing that is counted, so the round has no tally.
+    /// No replies are counted, so the round has no tally.
     Nothing,
-    /// A quorum of this phase.
+    /// The requester waits for a quorum of the given protocol phase.
     Quorum(Phase),
-    /// A quorum of this phase among the nodes that the fact `for` of its requests names. A fallback votes for such a node.
+    /// A quorum of this phase among the key's owners, which the requests name in their `for` argument. A fallback
+    /// node votes on behalf of an owner.
     Owners(Phase),
-    /// Every node that takes part.
+    /// The requester waits for a reply from every node in the round.
     Everyone,
-    /// The same, after which the rule that ends the round reports `votes` of a `total`, of which a majority is needed.
+    /// The requester waits for every node in the round, to form a primary component. The protocol rule that ends
+    /// the round reports `votes` out of a `total`, and a majority is required.
     Component,
-    /// The participants or replicas of its [`WritePath`](super::WritePath). Without any, replication is asynchronous.
+    /// The participants or replicas in the requester's [`WritePath`](super::WritePath). If there are none,
+    /// replication is asynchronous.
     WritePath,
 }
 
-/// A change of the asker that ends its rounds. A crash always does.
+/// The change in a requester's state that ends its open rounds. A crash always ends them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// No other change.
+    /// Only a crash ends the round.
     Crash,
-    /// It enters another epoch, or stops leading.
+    /// The requester changes epoch or stops being leader.
     Epoch,
-    /// It enters another epoch or role.
+    /// The requester changes epoch or role.
     Role,
 }
 
 impl RoundKind {
-    /// A kind without a tally. Others set the fields that they need, and end with `..RoundKind::new(heading, requests)`.
+    /// Creates a kind of round without a tally. To declare other kinds, set the fields that you need and end with
+    /// `..RoundKind::new(heading, requests)`.
     #[must_use]
     pub const fn new(heading: Text, requests: NameList) -> Self {
         Self {

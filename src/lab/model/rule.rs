@@ -1,4 +1,4 @@
-//! The quorum rule: a weight for each node and a threshold for each phase, or another rule for some phases.
+//! The quorum rule, which has a weight for each node and either a threshold or a quorum expression for each phase.
 
 use super::{Expr, NODES_MAX, NodeId, NodeSet, Topology, Weight};
 use std::hint::select_unpredictable;
@@ -12,9 +12,9 @@ pub type Phase = usize;
 
 /// A quorum rule: a weight for each node, and a threshold for each phase. Cheap to clone.
 ///
-/// A set of nodes is a quorum of a phase if its weight is at least the phase's threshold. A phase can also
-/// have a rule that is no vote ([`Rule::with`]). All input is accepted, so that an unfinished rule can be
-/// shown: see [`Rule::new`].
+/// A set of nodes is a quorum of a phase if its weight reaches the phase's threshold. A phase can use a quorum
+/// expression instead ([`Rule::with`]). Any input is accepted, so that a half-edited rule can be displayed. See
+/// [`Rule::new`].
 ///
 /// ```
 /// use quorate_lab::model::{NodeId, NodeSet, Weight};
@@ -35,15 +35,16 @@ pub struct Rule {
 struct Parts {
     weights: Box<[u8]>,
     thresholds: Box<[u32]>,
-    /// The phases whose quorums are not decided by votes; empty if there are none.
+    /// The quorum expression of each phase that does not use weights. It is empty if all phases use weights.
     others: Arc<[Option<Expr>]>,
     total: Weight,
-    /// The weight of every node, if all have the same one; the weight of a set is then found by counting.
+    /// The weight that all nodes share, if they are equal. A set's weight then follows from its size.
     common: Option<u8>,
-    /// A second rule, whose quorums are needed as well.
+    /// The new rule during joint consensus. Its quorums are required as well.
     next: Option<Rule>,
     topology: Arc<Topology>,
-    /// The node of each twin. The twins are the last nodes, in this order, and have the weight 0.
+    /// The Byzantine nodes that have a second instance (twin). Their twins have the highest node IDs, in this
+    /// order, and a weight of 0.
     twins: Box<[NodeId]>,
 }
 
@@ -64,8 +65,9 @@ impl Rule {
         Self { parts: Arc::new(parts) }
     }
 
-    /// A copy of the rule in which exactly these nodes have a twin: a second instance with the same identity. The twins
-    /// come after all other nodes. A set has a node's votes, once, if it has either instance.
+    /// Returns a copy of the rule in which exactly these nodes have a twin, which is a second instance with the
+    /// same identity. Twins are numbered after all other nodes. A node's votes count once if a set contains either
+    /// or both of its instances.
     ///
     /// ```
     /// use quorate_lab::model::{NodeId, NodeSet, Weight};
@@ -88,24 +90,25 @@ impl Rule {
         Self { parts: Arc::new(Parts { weights, common, twins: twins.into(), ..(*self.parts).clone() }) }
     }
 
-    /// The number of nodes that are no twins.
+    /// Returns the number of nodes, excluding the second instances (twins) of Byzantine nodes.
     #[must_use]
     pub fn originals(&self) -> usize {
         self.nodes() - self.parts.twins.len()
     }
 
-    /// Each node that has a twin, with that twin.
+    /// Returns each Byzantine node, paired with its twin (a second instance with the same identity).
     pub fn twins(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         self.parts.twins.iter().zip(self.originals()..).map(|(node, twin)| (*node, NodeId::at(twin)))
     }
 
-    /// The nodes that lie: those that have a twin, and their twins.
+    /// Returns the Byzantine nodes, which are those that have a twin, together with their twins.
     #[must_use]
     pub fn liars(&self) -> NodeSet {
         self.twins().flat_map(<[NodeId; 2]>::from).collect()
     }
 
-    /// The node in whose name an instance acts: itself, unless it is a twin.
+    /// Returns the original node if `node` is the second instance (twin) of a Byzantine node, and `node` itself
+    /// otherwise.
     #[must_use]
     #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
@@ -113,7 +116,7 @@ impl Rule {
         twin.and_then(|twin| self.parts.twins.get(twin)).copied().unwrap_or(node)
     }
 
-    /// The [identities](Self::identity) of some instances.
+    /// Replaces each Byzantine twin in `set` with the node whose [identity](Self::identity) it shares.
     #[must_use]
     pub fn identities(&self, mut set: NodeSet) -> NodeSet {
         for (original, twin) in self.twins() {
@@ -124,8 +127,8 @@ impl Rule {
         set
     }
 
-    /// The instances that stand for some identities in the eyes of `observer`. A twin stands for its node if it is the
-    /// observer, or if only its node `is_cut` off from the observer.
+    /// Maps identities to the instances that `observer` sees. A twin replaces its original if the twin is the
+    /// observer, or if `is_cut` says that only the original is cut off from the observer.
     #[must_use]
     pub fn instances(&self, mut set: NodeSet, observer: NodeId, is_cut: &dyn Fn(NodeId) -> bool) -> NodeSet {
         for (original, twin) in self.twins() {
@@ -136,13 +139,13 @@ impl Rule {
         set
     }
 
-    /// A copy of the rule for nodes that stand at these sites and have these duties.
+    /// Returns a copy of the rule with the given sites and node configuration.
     #[must_use]
     pub fn with_topology(&self, topology: Topology) -> Self {
         Self { parts: Arc::new(Parts { topology: Arc::new(topology), ..(*self.parts).clone() }) }
     }
 
-    /// The sites and duties of the nodes. They do not change what a quorum is.
+    /// Returns the sites and node configuration, which do not affect what counts as a quorum.
     #[must_use]
     pub fn topology(&self) -> &Topology {
         &self.parts.topology
@@ -167,26 +170,25 @@ impl Rule {
         Self { parts: Arc::new(Parts { others, ..(*self.parts).clone() }) }
     }
 
-    /// The rule of a phase whose quorums are not decided by votes.
+    /// Returns a phase's quorum expression, or `None` if the phase uses weights.
     #[must_use]
     pub fn other(&self, phase: Phase) -> Option<&Expr> {
         self.parts.others.get(phase)?.as_ref()
     }
 
-    /// The rules of the phases whose quorums are not decided by votes; empty if there are none.
+    /// Returns the quorum expression of each phase, or an empty slice if all phases use weights.
     #[must_use]
     pub fn others(&self) -> &[Option<Expr>] {
         &self.parts.others
     }
 
-    /// Whether weights decide any phase.
+    /// Returns whether any phase defines its quorums by a weight threshold instead of a quorum expression.
     fn has_votes(&self) -> bool {
         self.others().is_empty() || self.others().iter().any(Option::is_none)
     }
 
-    /// A joint rule for the change from one configuration to another (joint consensus, Raft §6): a quorum
-    /// must be one by the old rule and by the new one. Methods about weights and thresholds answer for the
-    /// old rule; [`Rule::next`] returns the new one.
+    /// Creates a rule for joint consensus (Raft §6), in which a quorum must satisfy both the old and the new rule.
+    /// The methods for weights and thresholds refer to the old rule, and [`Rule::next`] returns the new one.
     ///
     /// ```
     /// use quorate_lab::model::{NodeId, NodeSet};
@@ -202,14 +204,14 @@ impl Rule {
         Self { parts: Arc::new(Parts { next: Some(new.clone()), ..(*old.parts).clone() }) }
     }
 
-    /// The new rule of a joint one.
+    /// Returns the new rule if this is a joint-consensus rule.
     #[must_use]
     pub fn next(&self) -> Option<&Self> {
         self.parts.next.as_ref()
     }
 
-    /// The nodes that can make a difference in the old or in the new rule: those with a weight, and those that
-    /// another rule names.
+    /// Returns the nodes that count under the old or the new rule, because they have a weight or appear in a quorum
+    /// expression.
     #[must_use]
     pub fn voters(&self) -> NodeSet {
         let others = self.others();
@@ -244,7 +246,7 @@ impl Rule {
         Weight(self.parts.weights.get(node.index()).copied().map_or(0, u32::from))
     }
 
-    /// The weight that pictures show at a node. If votes decide no phase, it is 1 for each node that counts.
+    /// Returns the weight to show in diagrams. If no phase uses weights, it is 1 for each voter.
     #[must_use]
     pub fn shown_weight(&self, node: NodeId) -> Weight {
         if self.has_votes() { self.weight_of(node) } else { Weight(u32::from(self.voters().contains(node))) }
@@ -289,13 +291,13 @@ impl Rule {
         self.parts.thresholds.len()
     }
 
-    /// Whether the phase has any quorum, which means that all nodes together are one.
+    /// Whether the phase has any quorum at all, that is, whether the whole cluster is a quorum.
     #[must_use]
     pub fn possible(&self, phase: Phase) -> bool {
         self.is_quorum(phase, NodeSet::full(self.nodes()))
     }
 
-    /// Whether the set is a quorum of the phase; with a joint rule, it must be one by both rules.
+    /// Whether the set is a quorum of the phase. During joint consensus, it must satisfy both rules.
     #[must_use]
     pub fn is_quorum(&self, phase: Phase, set: NodeSet) -> bool {
         self.is_own_quorum(phase, set) && self.next().is_none_or(|next| next.is_quorum(phase, set))
@@ -308,9 +310,9 @@ impl Rule {
         }
     }
 
-    /// The weight of a set, and the weight needed in the phase. For a joint rule they are those of the old
-    /// rule, or of the new one if only that is not satisfied yet. If votes do not decide, the nodes of the
-    /// [nearest](Expr::nearest) quorum are counted: those in the set, and all of them.
+    /// Returns the set's weight and the weight that the phase requires. A joint rule reports its old rule, unless
+    /// only the new rule is unsatisfied. For a quorum expression, it returns how many nodes of the
+    /// [nearest](Expr::nearest) quorum are in the set, and that quorum's size.
     ///
     /// ```
     /// use quorate_lab::model::{NodeSet, Weight};
@@ -325,7 +327,8 @@ impl Rule {
         next.map_or((weight, threshold), |next| next.count(phase, set))
     }
 
-    /// The count by the old rule alone, if the rule is a joint one.
+    /// Returns the set's weight and the weight that the phase requires, like `count`, but uses only the old rule
+    /// during joint consensus.
     #[must_use]
     pub fn own_count(&self, phase: Phase, set: NodeSet) -> (Weight, Weight) {
         match self.other(phase) {
@@ -338,14 +341,14 @@ impl Rule {
         }
     }
 
-    /// The weight that the phase needs; without votes, the number of nodes in a smallest quorum.
+    /// Returns the phase's threshold or, for a quorum expression, the size of the smallest quorum.
     #[must_use]
     pub fn needed(&self, phase: Phase) -> Weight {
         self.own_count(phase, NodeSet::EMPTY).1
     }
 
-    /// The rule by which the progress of a phase is drawn: this one, or one with a vote for each node that
-    /// another rule names.
+    /// Returns the weighted rule that is used to draw a phase's progress. For a quorum expression, each node in the
+    /// expression gets one vote. Otherwise, it is this rule.
     #[must_use]
     pub fn votes(&self, phase: Phase) -> Self {
         let Some(rule) = self.other(phase) else { return self.clone() };
@@ -372,7 +375,8 @@ impl Rule {
         self.next().map_or(own, |next| own.min(next.quorum_value(phase, values)))
     }
 
-    /// The [quorum value](Self::quorum_value), if it is greater than `known`. Usually it is not, and one count shows that.
+    /// Returns the [quorum value](Self::quorum_value) if it is greater than `known`. A single pass detects the
+    /// common case in which it is not.
     #[doc(hidden)]
     #[must_use]
     pub fn quorum_value_above<V: Copy + Ord + Default>(
@@ -391,8 +395,8 @@ impl Rule {
         Some(self.quorum_value(phase, values)).filter(|value| *value > known)
     }
 
-    /// The weight needed for a [quorum value](Self::quorum_value) of `least`; without votes, the number of nodes that
-    /// have it.
+    /// Returns the weight to report in support of a [quorum value](Self::quorum_value) of `least`. This is the
+    /// phase's threshold or, for a quorum expression, the number of nodes that have reached `least`.
     #[must_use]
     pub fn behind<V: Copy + Ord>(&self, phase: Phase, values: &[V], least: V) -> Weight {
         match self.other(phase) {
@@ -419,12 +423,12 @@ impl Rule {
         })
     }
 
-    /// The rule for a part of the nodes that decides by itself: the weights of its nodes, and a share of each
-    /// threshold. If the quorums of two phases always met, they still do within the part.
+    /// Returns the rule for a subset of nodes that decides independently. The nodes keep their weights, and each
+    /// threshold is scaled proportionally. Phases whose quorums always overlapped still overlap within the subset.
     ///
-    /// The share is taken of the lightest quorum, and rounded up. If the lightest quorums of two phases
-    /// exceed the total together, their shares exceed the weight of the part together. Rules that are no votes
-    /// cannot be divided: a part has votes.
+    /// Each threshold is scaled from the weight of the lightest quorum and rounded up. If two phases' lightest
+    /// quorums add up to more than the total, the scaled thresholds therefore add up to more than the subset's
+    /// weight. Quorum expressions cannot be scaled, so a proper subset always uses weights.
     ///
     /// ```
     /// use quorate_lab::model::{NodeId, Weight};
@@ -468,9 +472,9 @@ impl Rule {
     }
 }
 
-/// The greatest of the values that a quorum reaches; the default if there is none.
+/// Returns the greatest value that a quorum has reached, or the default if there is none.
 fn greatest<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(V) -> bool) -> V {
-    // With a few nodes, trying all values takes less time than branches that cannot be predicted.
+    // With few nodes, testing every value is faster than taking unpredictable branches.
     if values.len() <= 8 {
         let greater =
             |most: V, &value: &V| select_unpredictable(is_reached(value) & (value > most), value, most);

@@ -7,11 +7,11 @@ use std::sync::Arc;
 /// A setting of a protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// Its name in scenario files: `heartbeat`.
+    /// The setting's ID in scenario files, such as `heartbeat`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
-    /// Its effect, in a sentence.
+    /// A sentence that explains the setting's effect.
     pub help: Text,
     /// The heading under which it is listed.
     pub group: SettingGroup,
@@ -22,7 +22,7 @@ pub struct Setting {
 /// The heading under which a setting is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SettingGroup {
-    /// Lengths of time.
+    /// Durations, such as timeouts.
     Timing,
     /// Choices and switches that change how the protocol works.
     Switch,
@@ -31,16 +31,16 @@ pub enum SettingGroup {
 /// The type of a setting's value, with limits and default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SettingKind {
-    /// A length of time.
+    /// A duration.
     Span {
-        /// The smallest allowed.
+        /// The minimum value.
         least: Span,
-        /// The largest allowed.
+        /// The maximum value.
         most: Span,
         /// The default.
         default: Span,
     },
-    /// A range of lengths that the simulator draws from.
+    /// A range of durations from which the simulator picks at random.
     Range {
         /// The smallest allowed lower end.
         least: Span,
@@ -56,9 +56,9 @@ pub enum SettingKind {
     },
     /// A whole number.
     Number {
-        /// The smallest allowed.
+        /// The minimum value.
         least: u32,
-        /// The largest allowed.
+        /// The maximum value.
         most: u32,
         /// The default.
         default: u32,
@@ -74,7 +74,7 @@ pub enum SettingKind {
     },
 }
 
-/// The number of nodes that links can be set between: the first ones of the cluster.
+/// A links setting can connect only the first `LINKED_NODES` nodes of the cluster.
 pub const LINKED_NODES: usize = 16;
 
 /// The bit that stands for the link between two different nodes, given by their indices below
@@ -88,18 +88,18 @@ pub const fn link_bit(a: usize, b: usize) -> u128 {
 /// An option of a [`SettingKind::Choice`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ChoiceWord {
-    /// Its name in scenario files: `read-index`.
+    /// The option's ID in scenario files, such as `read-index`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
 }
 
 /// The value of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SettingValue {
-    /// A length of time.
+    /// A duration.
     Span(Span),
-    /// A range of lengths.
+    /// A range of durations.
     Range(SpanRange),
     /// On or off.
     Switch(bool),
@@ -135,7 +135,7 @@ pub struct Settings {
     values: BTreeMap<&'static str, SettingValue>,
     flaws: BTreeSet<&'static str>,
     script: Option<Arc<str>>,
-    /// The settings that hold for one write only, each with the value that is written.
+    /// Settings that apply to a single write, which is identified by the value that it writes.
     of_writes: Vec<(Value, &'static str, SettingValue)>,
 }
 
@@ -155,7 +155,7 @@ impl Settings {
         self.values.insert(id, value);
     }
 
-    /// Gives the write of a value a setting of its own, as a client's session does.
+    /// Overrides a setting for the write of one value, like a client's session-level setting.
     #[doc(hidden)]
     pub fn set_for(&mut self, write: Value, id: &'static str, value: SettingValue) {
         self.of_writes.retain(|(other, known, _)| (*other, *known) != (write, id));
@@ -163,7 +163,7 @@ impl Settings {
         self.of_writes.insert(place, (write, id, value));
     }
 
-    /// The settings of single writes, in the order of their values.
+    /// Returns the per-write overrides, sorted by the written value.
     #[doc(hidden)]
     #[must_use]
     pub fn of_writes(&self) -> &[(Value, &'static str, SettingValue)] {
@@ -216,7 +216,7 @@ impl Settings {
     /// The value of a [`SettingKind::Span`].
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn span(&self, id: &str) -> Span {
         match self.get(id) {
@@ -228,7 +228,7 @@ impl Settings {
     /// The value of a [`SettingKind::Range`].
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn range(&self, id: &str) -> SpanRange {
         match self.get(id) {
@@ -240,7 +240,7 @@ impl Settings {
     /// The value of a [`SettingKind::Switch`].
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn switch(&self, id: &str) -> bool {
         match self.get(id) {
@@ -252,7 +252,7 @@ impl Settings {
     /// The value of a [`SettingKind::Number`].
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn number(&self, id: &str) -> u32 {
         match self.get(id) {
@@ -264,7 +264,7 @@ impl Settings {
     /// The value of a [`SettingKind::Choice`]: an index into its options.
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn choice(&self, id: &str) -> u8 {
         match self.get(id) {
@@ -276,7 +276,7 @@ impl Settings {
     /// The value of a [`SettingKind::Links`], one bit per link: see [`link_bit`].
     ///
     /// # Panics
-    /// If the protocol lists no such setting.
+    /// Panics if the protocol has no such setting.
     #[must_use]
     pub fn links(&self, id: &str) -> u128 {
         match self.get(id) {

@@ -2,7 +2,7 @@
 
 use super::{Command, Forge, Forgery, Index, NodeId, NodeSet, Value};
 
-/// A vote in a protocol that tolerates liars. Its signer is known from the message or the certificate that has it.
+/// A vote in a Byzantine fault-tolerant protocol. The message or certificate that carries it identifies the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct SignedVote {
@@ -10,24 +10,24 @@ pub struct SignedVote {
     pub slot: Index,
     /// The round or view.
     pub round: u32,
-    /// The phase in which it counts. A proposal that is no vote has a number after the last phase.
+    /// The phase in which the vote counts. A proposal that is not a vote uses a number after the last phase.
     pub phase: u8,
-    /// The command that it is for; `None` is a vote for nil.
+    /// The command voted for, or `None` for a nil vote.
     pub command: Option<Command>,
-    /// What it says about the signer's lock.
+    /// What the vote implies about the signer's lock.
     pub lock: Lock,
 }
 
-/// What a vote says about its signer's lock.
+/// What a BFT vote implies about the value that its signer is locked on, as in Tendermint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Lock {
-    /// Nothing.
+    /// The vote implies nothing about the lock.
     Untouched,
     /// The signer locks on the command.
     Taken,
-    /// The signer has no lock from a later round than this one, in which a quorum voted for the command. With `None`,
-    /// it has no lock at all. In a proposal, this is the valid round.
+    /// The signer holds no lock from after this round, in which a quorum voted for the command. `None` means that
+    /// it holds no lock at all. In a proposal, this is Tendermint's valid round.
     NoneAfter(Option<u32>),
 }
 
@@ -38,7 +38,7 @@ impl SignedVote {
         Self { slot, round, phase, command, lock: Lock::Untouched }
     }
 
-    /// Sets [`Self::lock`].
+    /// Sets what the vote implies about the value that its signer is locked on.
     #[must_use]
     pub const fn with(self, lock: Lock) -> Self {
         Self { lock, ..self }
@@ -50,20 +50,20 @@ impl SignedVote {
         self.command?.op.value()
     }
 
-    /// Whether both count for the same quorum.
+    /// Whether both votes count towards the same quorum.
     #[must_use]
     pub fn joins(&self, other: &Self) -> bool {
         self.step() == other.step() && self.command == other.command
     }
 
-    /// The slot, round and phase, in which a node votes once.
+    /// Returns the slot, round and phase. An honest node votes at most once for each combination.
     #[must_use]
     pub const fn step(&self) -> (Index, u32, u8) {
         (self.slot, self.round, self.phase)
     }
 
-    /// Whether no honest node signs both: they differ in one step (equivocation), or the later one denies the lock
-    /// that the earlier one took (amnesia).
+    /// Whether an honest node could never sign both votes. Either they are for different commands in the same step
+    /// (equivocation), or the later vote denies a lock that the earlier one took (amnesia).
     ///
     /// ```
     /// use quorate_lab::model::{Command, Index, Lock, SignedVote, Value};
@@ -85,7 +85,7 @@ impl SignedVote {
     }
 }
 
-/// A liar cannot sign a client's request, so the other value is a block of its own.
+/// A Byzantine node cannot forge a client's request, so it votes for an empty block of its own instead.
 impl Forge for SignedVote {
     fn forge(&mut self, how: Forgery) -> bool {
         if how != Forgery::Value {
@@ -100,9 +100,9 @@ impl Forge for SignedVote {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Evidence {
-    /// The event in which the fork came about, by its place in the run.
+    /// The index of the event at which the fork occurred.
     pub event: u32,
-    /// For each of the two commands, the last phase's votes with the most weight, and their signers.
+    /// For each of the two conflicting commands, the final-phase vote with the most weight, and its signers.
     pub certificates: Vec<(SignedVote, NodeSet)>,
     /// The nodes that have signed two votes that [contradict](SignedVote::contradicts) each other, with these votes.
     /// The heaviest node comes first.

@@ -32,7 +32,7 @@ impl<T> Sliced<T> {
     }
 }
 
-/// Ends the present slice.
+/// Ends the current time slice and yields to the caller.
 pub async fn pause() {
     let mut has_paused = false;
     poll_fn(|_| if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending }).await;

@@ -1,92 +1,92 @@
-//! A protocol's description: all that menus, pictures and checks need to know of a protocol, so that none of
-//! them has to know its name.
+//! Protocol metadata, which lets menus, diagrams and checks work without protocol-specific code.
 
 use super::rounds::RoundTable;
 use super::{ArgKind, Rule, RuleWord, Setting, SettingKind, Text};
 use std::fmt;
 
-/// The fixed description of a protocol.
+/// A protocol's static metadata.
 #[derive(Debug)]
 pub struct Spec {
-    /// Its name in scenario files: `raft`.
+    /// The protocol's ID in scenario files, such as `raft`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
     /// A summary in a sentence or two.
     pub summary: Text,
-    /// The papers it comes from.
+    /// The papers that describe the protocol.
     pub sources: &'static [Source],
-    /// The name of its epochs and how they are written.
+    /// What the protocol calls its epochs, and how they are formatted.
     pub epoch: Epoch,
     /// The phases that need a quorum.
     pub phases: &'static [PhaseWord],
-    /// The pairs of phases whose quorums must meet for safety.
+    /// The pairs of phases whose quorums must overlap for safety.
     pub must_meet: &'static [MeetRule],
     /// The roles of a node; [`super::Inspection::role`] is an index into this list.
     pub roles: &'static [RoleWord],
-    /// Its messages; the code of [`super::Message::brief`] is an index into this list.
+    /// The protocol's messages, indexed by the code from [`super::Message::brief`].
     pub messages: &'static [MessageWord],
-    /// Its rules; the code of a `Because` is an index into this list.
+    /// The protocol rules that nodes report to explain their actions, indexed by the code in a `Because` effect.
     pub rules: &'static [RuleWord],
-    /// Its timers; [`super::TimerKind::code`] is an index into this list.
+    /// The protocol's timers, indexed by [`super::TimerKind::code`].
     pub timers: &'static [TimerWord],
-    /// Its settings.
+    /// The protocol's settings.
     pub settings: &'static [Setting],
-    /// Classic mistakes that can be switched on.
+    /// Classic bugs that users can enable.
     pub flaws: &'static [Flaw],
-    /// What it has for tolerating liars; `None` if it tolerates crashes only.
+    /// Extra metadata for a Byzantine fault-tolerant protocol, or `None` if the protocol tolerates only crashes.
     pub byzantine: Option<Byzantine>,
-    /// How its messages and rules form rounds. Without a table, each broadcast is a round without a tally.
+    /// How the protocol's messages group into request and reply rounds, such as elections. Without a table, each
+    /// broadcast is a round whose votes are not counted.
     #[doc(hidden)]
     pub rounds: &'static [&'static RoundTable],
 }
 
-/// The description of a protocol that tolerates liars with less than a third of the weight.
+/// Metadata for a protocol that tolerates Byzantine nodes with less than a third of the total weight.
 ///
-/// Its thresholds are more than two thirds by default, and the page shows stakes and thirds. Such a protocol also implements
-/// [`vouchers`](super::Protocol::vouchers) for its clients, and [`Message::vote`](super::Message::vote) for the evidence of a
-/// fork. It fills in [`signed`](super::Inspection::signed) for the bars of stakes and `check::Blameless`, and
-/// [`certificate`](super::Inspection::certificate), so that a property can count the votes again.
+/// Its thresholds default to more than two thirds, and the playground shows weights as stakes, divided into thirds.
+/// The protocol also implements [`vouchers`](super::Protocol::vouchers) for its clients, and
+/// [`Message::vote`](super::Message::vote) to provide evidence of forks. It sets
+/// [`signed`](super::Inspection::signed) for the stake bars and `check::Blameless`, and
+/// [`certificate`](super::Inspection::certificate) so that a property can recount the votes.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Byzantine {
-    /// Its word for the [slot](super::SignedVote::slot) of a vote: height, sequence number.
+    /// The protocol's term for a vote's [slot](super::SignedVote::slot), such as height or sequence number.
     pub slot: Text,
-    /// Its word for the [round](super::SignedVote::round) of a vote: round, view.
+    /// The protocol's term for a vote's [round](super::SignedVote::round), such as round or view.
     pub round: Text,
-    /// The names of the messages that pass on what others have signed. A liar cannot change them.
+    /// The names of the messages that forward what other nodes have signed. A Byzantine node cannot alter them.
     pub passed_on: &'static [&'static str],
 }
 
 impl Byzantine {
-    /// A description with these fields.
+    /// Creates the metadata from its fields.
     #[must_use]
     pub const fn new(slot: Text, round: Text, passed_on: &'static [&'static str]) -> Self {
         Self { slot, round, passed_on }
     }
 }
 
-/// The id of the setting for the number of nodes that keep a copy of a key, in protocols where not all nodes
-/// do.
+/// The ID of the replication factor setting, in protocols that store each key on only some nodes.
 pub const COPIES: &str = "copies";
 
-/// The name of the timer that stands for an operator's command to promote a node. It runs out only by hand.
+/// The name of the timer that represents an operator's command to promote a node. It only fires manually.
 #[doc(hidden)]
 pub const PROMOTE: &str = "Promote";
-/// The same for the command to follow the latest primary.
+/// The name of the timer that represents an operator's command to follow the latest primary. It only fires manually.
 #[doc(hidden)]
 pub const FOLLOW: &str = "Follow";
 
 impl Spec {
-    /// The code of the timer with a name.
+    /// Looks up a timer's code by name.
     #[doc(hidden)]
     #[must_use]
     pub fn timer(&self, name: &str) -> Option<u8> {
         self.timers.iter().position(|timer| timer.name == name).map(|code| code as u8)
     }
 
-    /// The description of a protocol that has nothing but its names. A protocol can name the fields that it needs,
-    /// and end with `..Spec::named(id, name)`.
+    /// Creates a spec with only an ID and a name. A protocol can set the fields that it needs and end with
+    /// `..Spec::named(id, name)`.
     #[must_use]
     pub const fn named(id: &'static str, name: Text) -> Self {
         Self {
@@ -108,7 +108,7 @@ impl Spec {
         }
     }
 
-    /// The words with which a sequence diagram mentions the rule of this name, if it does.
+    /// Returns the note that sequence diagrams show for a rule, if any.
     #[doc(hidden)]
     #[must_use]
     pub fn note(&self, rule: &str) -> Option<Text> {
@@ -123,8 +123,8 @@ impl Spec {
             && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
     }
 
-    /// The kind of the message with this code. Messages of the same name are one kind, whatever facts they
-    /// show; the code of the first of them stands for the kind.
+    /// Returns the code of the first message with the same name as the message `code`. Messages that share a name
+    /// count as one kind, even if they show different arguments.
     #[must_use]
     pub fn message_kind(&self, code: u8) -> u8 {
         let name = self.messages.get(usize::from(code)).map(|word| word.name);
@@ -138,8 +138,9 @@ impl Spec {
         words.filter(|(code, _)| self.message_kind(*code) == *code)
     }
 
-    /// The default threshold of each phase for nodes with these weights: more than half of the total weight,
-    /// or of the default number of [`COPIES`] if that is less. A protocol that tolerates liars needs more than two thirds.
+    /// Returns each phase's default threshold for these weights. It is a majority of the total weight, or of the
+    /// default replication factor ([`COPIES_SETTING_ID`]) if that is smaller. Byzantine fault-tolerant protocols
+    /// require more than two thirds.
     #[must_use]
     pub fn usual(&self, weights: &[u8]) -> Vec<u32> {
         let total: u32 = weights.iter().copied().map(u32::from).sum();
@@ -158,8 +159,8 @@ impl Spec {
         vec![copies.map_or(total, |copies| copies.min(total)) / 2 + 1; self.phases.len()]
     }
 
-    /// Whether the protocol tolerates the liars of a rule: there are none, or they have less than a third of the weight,
-    /// and less than two quorums must share.
+    /// Whether the protocol tolerates the Byzantine nodes in `rule`, if there are any. Their weight must be less
+    /// than a third of the total, and less than the minimum overlap of two quorums.
     #[must_use]
     pub fn tolerates(&self, rule: &Rule) -> bool {
         let (lying, total) = (rule.weight(rule.liars()).0, rule.total().0);
@@ -169,7 +170,7 @@ impl Spec {
     }
 }
 
-/// A paper.
+/// A citation of a paper.
 #[derive(Clone, Copy, Debug)]
 pub struct Source {
     /// Its authors, with initials: `D. Ongaro, J. Ousterhout`.
@@ -186,10 +187,10 @@ impl fmt::Display for Source {
     }
 }
 
-/// The name of a protocol's epochs and how they are written.
+/// What a protocol calls its epochs, and how they are formatted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Epoch {
-    /// Term, ballot, motion…
+    /// The protocol's word for an epoch, such as term, ballot or motion.
     pub name: Text,
     /// [`ArgKind::Number`] or [`ArgKind::Ballot`].
     pub kind: ArgKind,
@@ -198,9 +199,9 @@ pub struct Epoch {
 /// A phase that needs a quorum.
 #[derive(Clone, Copy, Debug)]
 pub struct PhaseWord {
-    /// Its name in scenario files: `elect`.
+    /// The phase's ID in scenario files, such as `elect`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
 }
 
@@ -220,20 +221,20 @@ pub struct MeetRule {
     pub a: usize,
     /// The second phase; it may be the same one.
     pub b: usize,
-    /// The harm that follows if two such quorums do not meet.
+    /// What can go wrong if two such quorums are disjoint.
     pub why: Text,
 }
 
 /// A role that a node can have.
 #[derive(Clone, Copy, Debug)]
 pub struct RoleWord {
-    /// Its name in claims and traces: `leader`.
+    /// The role's ID in claims and traces, such as `leader`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
-    /// The prominence of the role: 0 for an ordinary node, 1 for a node that seeks something, 2 for a node
-    /// that leads for a while or holds something, 3 for a leader that stays until it is replaced. A protocol
-    /// with a role of rank 3 makes no progress while no node has it.
+    /// The role's prominence: 0 for an ordinary node, 1 for a candidate or other requester, 2 for a temporary
+    /// leader or a holder of a resource, and 3 for a leader that stays until it is replaced. If a protocol has a
+    /// role of rank 3, it makes no progress while no node has that role.
     pub rank: u8,
 }
 
@@ -248,9 +249,9 @@ impl RoleWord {
 /// The way a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// In the colour of its epoch.
+    /// Drawn in the colour of the message's epoch.
     Plain,
-    /// Grey, and folded in lists; used for heartbeats.
+    /// Drawn in grey and collapsed in lists. Heartbeats use this.
     Routine,
     /// Drawn as a yes that counts in a tally, in the colour of its epoch.
     Yes,
@@ -258,37 +259,37 @@ pub enum Tone {
     No,
 }
 
-/// The names of a message.
+/// The metadata of one kind of message.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageWord {
-    /// Its name in the paper: `RequestVote`.
+    /// The message's name in the paper, such as `RequestVote`.
     pub name: &'static str,
-    /// A short label for the picture: `Vote?`.
+    /// A short label for the diagram, such as `Vote?`.
     pub label: Text,
-    /// The way it is drawn.
+    /// How the message is drawn.
     pub tone: Tone,
-    /// The names and kinds of its facts, the epoch first.
+    /// The names and kinds of the message's arguments, starting with the epoch.
     pub args: &'static [(&'static str, ArgKind)],
 }
 
-/// The names of a timer.
+/// The metadata of a timer.
 #[derive(Clone, Copy, Debug)]
 pub struct TimerWord {
-    /// Its name in the paper: `Election`.
+    /// The timer's name in the paper, such as `Election`.
     pub name: &'static str,
-    /// Its label for people.
+    /// The label shown to users.
     pub label: Text,
-    /// Whether an arc around the node shows the timer, and *time out* offers it.
+    /// Whether the timer is drawn as an arc around the node and can be fired manually.
     pub shown: bool,
 }
 
-/// A classic mistake that can be switched on.
+/// A classic protocol bug that users can enable deliberately.
 #[derive(Clone, Copy, Debug)]
 pub struct Flaw {
-    /// Its name in scenario files: `commits-old-term`.
+    /// The flaw's ID in scenario files, such as `commits-old-term`.
     pub id: &'static str,
-    /// The mistake in a few words.
+    /// A short description of the bug.
     pub name: Text,
-    /// The id of the property that it breaks.
+    /// The ID of the property that the flaw violates.
     pub breaks: &'static str,
 }

@@ -1,79 +1,77 @@
-//! The standing of a property in a run: its kind, and the event that decided it.
+//! The status of a property in a run, and the event that decided it.
 
 use super::{NodeId, PropertyWord, Text, Time, Witness};
 
 /// The kind of claim that a property makes about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PropertyKind {
-    /// It holds at every moment; one bad event breaks it.
+    /// A safety property, which must hold after every event.
     Always,
-    /// Once the conditions of the run no longer change, it comes true within a bounded time; if it does not,
-    /// the run is stuck.
+    /// A liveness property, which must become true within a deadline once the run's conditions stop changing.
+    /// Otherwise, the run is stuck.
     Eventually,
-    /// It may come true. If it does, the run has reached that point.
+    /// A reachability property, which records whether the run ever reached some situation.
     Sometimes,
 }
 
-/// An [`PropertyKind::Eventually`] that did not come true in time.
+/// A liveness property ([`PropertyKind::Eventually`]) that was not satisfied by its deadline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stuck {
-    /// The property.
+    /// The liveness property that missed its deadline.
     pub property: &'static PropertyWord,
     /// The time at which its deadline passed.
     pub at: Time,
-    /// The explanation of what was missing at that time.
+    /// The explanation of what progress was missing when the deadline passed.
     pub witness: Witness,
 }
 
-/// The result of checking a property, as far as the run is known.
+/// The result of checking a property on the run so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// Undecided: an [`PropertyKind::Always`] has held so far; a property of another kind has not come true
-    /// so far.
+    /// Not decided yet. A [`PropertyKind::Always`] property has held so far, and any other kind has not been
+    /// satisfied yet.
     Open,
-    /// It broke; the number is an index into the run's list of violations.
+    /// The property was violated. The number is an index into the run's list of violations.
     Broken(usize),
-    /// It did not come true in time; the number is an index into the run's list of stuck properties.
+    /// The property missed its deadline. The number is an index into the run's list of missed deadlines.
     Stuck(usize),
-    /// It came true, which is final.
+    /// The property was satisfied. This status is final.
     True {
-        /// The time at which it came true.
+        /// The time at which the property was satisfied.
         at: Time,
-        /// The event that made it true, by its place in the run.
+        /// The index of the event that satisfied the property.
         event: u32,
-        /// The node at which it came true; `None` if it is not about a single node.
+        /// The node that satisfied the property, or `None` if it is not about a single node.
         node: Option<NodeId>,
     },
 }
 
-/// A stretch of a run in which it cannot be told whether a property holds: it counts as neither true nor
-/// broken there.
+/// A period of a run in which a check is inconclusive, so its property counts as neither satisfied nor violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Undecided {
-    /// The property.
+    /// The property whose check is inconclusive.
     pub property: &'static PropertyWord,
-    /// The start: its time and its event, by its place in the run.
+    /// The time and index of the period's first event.
     pub from: (Time, u32),
-    /// The end: its time and the first event that is no longer part of the stretch. `None` if it lasts as far
-    /// as the run is known.
+    /// The time and index of the first event after the period, or `None` if the period has not ended.
     pub until: Option<(Time, u32)>,
-    /// The reason.
+    /// Why the check is inconclusive.
     pub why: Text,
 }
 
 impl Undecided {
-    /// A whole run in which a property is not checked, because a node lies.
+    /// Marks a property as unchecked for the whole run, because a node is Byzantine.
     pub(crate) const fn skipped(property: &'static PropertyWord) -> Self {
         let why = text!("this check needs the true state of every node, and at least one node is Byzantine");
         Self { property, from: (Time(0), 0), until: None, why }
     }
 
-    /// The reason of [`Self::without_timers`].
+    /// The explanation shown when a liveness deadline is not checked because timers only fire manually.
     #[doc(hidden)]
     pub const NO_TIMERS: Text =
         text!("timers only fire manually in this run, so no node or client retries in time");
 
-    /// A deadline that is not checked, because timers only fire manually.
+    /// Marks a deadline as unchecked for the whole run, because timers only fire manually.
     #[doc(hidden)]
     #[must_use]
     pub const fn without_timers(property: &'static PropertyWord) -> Self {
@@ -83,30 +81,30 @@ impl Undecided {
     /// Whether the check does not apply to the run at all, and has not merely given up.
     #[must_use]
     pub fn is_skipped(&self) -> bool {
-        // Events are counted from 1, so a check that gives up does so later.
+        // Events are numbered from 1, so a check that gave up never starts at event 0.
         self.from == (Time(0), 0) && self.until.is_none()
     }
 
-    /// Whether an event, given by its place in the run, falls into the stretch.
+    /// Whether the event with this index falls within the period.
     #[must_use]
     pub fn covers(&self, event: u32) -> bool {
         self.from.1 <= event && self.until.is_none_or(|(_, until)| event < until)
     }
 }
 
-/// A property of a run and what became of it.
+/// A property and its status in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// The names of the property.
+    /// The property's metadata.
     pub word: &'static PropertyWord,
-    /// The kind of claim that it makes.
+    /// Whether this is a safety, liveness or reachability property.
     pub kind: PropertyKind,
-    /// The result of checking it.
+    /// The result of the check.
     pub fate: Fate,
-    /// The deadline of an [`PropertyKind::Eventually`] that is being waited for.
+    /// The deadline of a pending [`PropertyKind::Eventually`] property.
     pub due: Option<Time>,
-    /// Whether it is about the answers that clients got rather than about the state of nodes.
+    /// Whether the property concerns the responses to clients instead of the nodes' state.
     pub of_clients: bool,
-    /// Whether the protocol promises it. If not, a violation is a lesson and no defect.
+    /// Whether the protocol guarantees the property. If not, a violation is instructive but is not a bug.
     pub promised: bool,
 }

@@ -1,4 +1,4 @@
-//! Virtual time, in whole microseconds. No float ever enters a node or the queue.
+//! Virtual time, in whole microseconds. Nodes and the event queue never use floating-point times.
 
 use std::fmt;
 use std::ops::{Add, Sub};
@@ -15,17 +15,17 @@ pub struct LocalTime(pub u64);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Span(pub u64);
 
-/// The range that a timer's length is drawn from, both ends included.
+/// An inclusive range from which a random duration is picked, such as a timeout.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct SpanRange {
-    /// The shortest length.
+    /// The minimum duration.
     pub least: Span,
-    /// The longest length; not below `least`.
+    /// The maximum duration, which is at least `least`.
     pub most: Span,
 }
 
 impl Time {
-    /// A moment given in ms.
+    /// Creates a time from milliseconds.
     #[must_use]
     pub const fn ms(ms: u64) -> Self {
         Self(ms * 1_000)
@@ -39,13 +39,13 @@ impl Time {
 }
 
 impl Span {
-    /// A length given in ms.
+    /// Creates a duration from milliseconds.
     #[must_use]
     pub const fn ms(ms: u64) -> Self {
         Self(ms * 1_000)
     }
 
-    /// This length in ms, for display only.
+    /// Returns the duration in ms, for display only.
     #[must_use]
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1e3
@@ -53,14 +53,14 @@ impl Span {
 }
 
 impl SpanRange {
-    /// A range with a single length.
+    /// Creates a range that contains only one duration.
     #[must_use]
     pub const fn exactly(span: Span) -> Self {
         Self { least: span, most: span }
     }
 }
 
-/// A range with a single length.
+/// Creates a range that contains only one duration.
 impl From<Span> for SpanRange {
     fn from(span: Span) -> Self {
         Self::exactly(span)

@@ -1,17 +1,17 @@
-//! Where the nodes of a cluster stand, and what each is there for.
+//! The cluster's sites, and node configuration such as arbiters and election priorities.
 
 use super::{InitialNode, Lie, NodeId, NodeSet, Phase, SpanRange, Time};
 
-/// The priority of a node that was given none.
+/// A node's default election priority.
 pub const PRIORITY_USUAL: u16 = 1;
 
-/// A place at which nodes stand, and may fail together: a data centre, a zone or a rack.
+/// A location whose nodes can fail together, such as a data centre, zone or rack.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Site {
-    /// Its name.
+    /// The site's name.
     pub name: String,
-    /// Its nodes; there may be none.
+    /// The nodes at the site, if any.
     pub nodes: NodeSet,
 }
 
@@ -64,48 +64,50 @@ pub struct FaultKey {
     pub(crate) occurrence: usize,
 }
 
-/// All that is known of a cluster's nodes besides their votes. A run finds it in its [`Rule`](super::Rule).
+/// The cluster's configuration apart from its votes. It is passed to the simulator in the [`Rule`](super::Rule).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Topology {
-    /// The sites. A node is at one, or at none.
+    /// The sites. Each node belongs to at most one.
     pub sites: Vec<Site>,
     /// The latencies between sites.
     pub latencies: Vec<Latency>,
     /// The nodes that vote, hold no data and never lead.
     pub arbiters: NodeSet,
-    /// The priorities of the first nodes: see [`Self::priority`].
+    /// The election priority of each node, by index. Nodes beyond the end have the default. See [`Self::priority`].
     pub priorities: Vec<u16>,
-    /// The node that leads first.
+    /// The initial leader.
     pub leader: Option<NodeId>,
-    /// The crashes that are clean stops, each by its node and its start.
+    /// The node and start time of each crash that is a clean shutdown.
     pub stops: Vec<(NodeId, Time)>,
-    /// The lies that liars and their twins tell.
+    /// The false messages and replies of Byzantine nodes and their twins.
     pub lies: Vec<Lie>,
     /// The faults that are neither plain nor clean stops, each by its node and its start.
     #[doc(hidden)]
     pub other_manners: Vec<(NodeId, Time, Manner)>,
     /// See [`Manners::overrides`].
     manner_overrides: Vec<(FaultKey, Manner)>,
-    /// Whether clients leave no values between their own for manual requests.
+    /// Whether simulated clients write the values `a`, `b`, `c` and so on without skipping the values that are
+    /// reserved for manual requests.
     #[doc(hidden)]
     pub consecutive_values: bool,
-    /// The starting state of every node; empty if at most the logs are given.
+    /// The starting state of every node. It is empty if the scenario specifies nothing beyond the logs.
     #[doc(hidden)]
     pub initial: Vec<InitialNode>,
 }
 
-/// The parts of a [`Topology`] that a protocol acts on. Sites, latencies, clean stops and lies are the simulator's.
+/// The features of a [`Topology`] that a protocol supports. The simulator itself handles sites, latencies, clean
+/// shutdowns and Byzantine behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Heeds {
     /// Whether nodes can be arbiters.
     pub arbiters: bool,
-    /// The phase in which only nodes with data count.
+    /// The phase in whose quorums arbiters do not count, because they store no data.
     pub storing: Option<Phase>,
     /// Whether nodes can have priorities.
     pub priorities: bool,
-    /// Whether a node can lead first: see [`Protocol::lead`](super::Protocol::lead).
+    /// Whether an initial leader can be chosen. See [`Protocol::lead`](super::Protocol::lead).
     pub leader: bool,
 }
 
@@ -137,7 +139,7 @@ impl Latency {
         Self { between, delay }
     }
 
-    /// Whether it is the one between these sites, in either order.
+    /// Whether this latency applies between the two sites, in either order.
     #[must_use]
     pub fn joins(&self, one: &str, other: &str) -> bool {
         let [first, second] = &self.between;
@@ -184,28 +186,28 @@ impl Topology {
 }
 
 impl Heeds {
-    /// A protocol to which all nodes are alike.
+    /// No support for arbiters, priorities or an initial leader.
     pub const NONE: Self = Self { arbiters: false, storing: None, priorities: false, leader: false };
 
-    /// Sets [`Self::arbiters`].
+    /// Declares that the protocol supports arbiters, which vote but hold no data.
     #[must_use]
     pub const fn with_arbiters(self) -> Self {
         Self { arbiters: true, ..self }
     }
 
-    /// Sets [`Self::storing`].
+    /// Declares that arbiters do not count in the quorums of `phase`, because they store no data.
     #[must_use]
     pub const fn storing(self, phase: Phase) -> Self {
         Self { storing: Some(phase), ..self }
     }
 
-    /// Sets [`Self::priorities`].
+    /// Declares that the protocol supports election priorities.
     #[must_use]
     pub const fn with_priorities(self) -> Self {
         Self { priorities: true, ..self }
     }
 
-    /// Sets [`Self::leader`].
+    /// Declares that the protocol lets a scenario choose the initial leader.
     #[must_use]
     pub const fn with_leader(self) -> Self {
         Self { leader: true, ..self }

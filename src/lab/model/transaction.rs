@@ -1,4 +1,4 @@
-//! Transactions and the registers they write, as checkers and the picture see them.
+//! Transactions and the registers that they write, as seen by the checkers and the diagram.
 
 use super::{Ballot, Command, Index, Key, NodeId, NodeSet, RequestId, Value};
 
@@ -18,19 +18,19 @@ pub struct Stored {
 /// A transaction in doubt: the node is prepared for it and does not know its outcome yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
-    /// Its number: the round and id of the node that began it.
+    /// The transaction's ID, which consists of a round and the node that started it.
     pub id: Ballot,
     /// The request and its operation.
     pub command: Command,
-    /// The nodes that have to agree to it.
+    /// The participants, which must all agree to commit.
     pub parties: NodeSet,
     /// The node that coordinates it.
     pub coordinator: NodeId,
-    /// The stage that it has reached at this node.
+    /// Whether the transaction is prepared or pre-committed at this node.
     pub stage: TransactionStage,
-    /// The registers of this node that it writes; they are locked until the outcome is known.
+    /// The registers on this node that the transaction writes. They are locked until the outcome is known.
     pub keys: [Option<Key>; 2],
-    /// Whether this node began it, and so has to answer the client.
+    /// Whether this node started the transaction and must therefore reply to the client.
     pub mine: bool,
 }
 
@@ -44,8 +44,7 @@ pub enum TransactionStage {
 }
 
 impl Ballot {
-    /// The place of this number when the numbers of all rounds of `nodes` nodes are counted through, from 0,
-    /// without gaps.
+    /// Maps the ballot to a dense zero-based index, ordered by round and then by node, in a cluster of `nodes` nodes.
     #[must_use]
     pub fn slot(self, nodes: usize) -> Index {
         Index(
@@ -53,7 +52,8 @@ impl Ballot {
         )
     }
 
-    /// The number at a place that [`Self::slot`] gave for the same number of nodes.
+    /// Converts a dense zero-based index back to a ballot, in a cluster of `nodes` nodes. This is the inverse of
+    /// [`Self::slot`].
     #[must_use]
     pub fn of_slot(Index(slot): Index, nodes: usize) -> Self {
         let nodes = nodes.max(1) as u32;

@@ -19,7 +19,7 @@ pub struct Path(pub u16);
 
 /// The largest number of names in a path.
 pub const DEPTH_MAX: u32 = 4;
-/// The number of different names.
+/// The number of distinct file or directory names.
 pub const NAMES: u8 = 15;
 
 impl Path {
@@ -32,14 +32,14 @@ impl Path {
         (u16::BITS - self.0.leading_zeros()).div_ceil(4)
     }
 
-    /// The directory that contains it; `None` for the root.
+    /// Returns the parent directory, or `None` for the root.
     #[must_use]
     pub const fn parent(self) -> Option<Self> {
         let depth = self.depth();
         if depth == 0 { None } else { Some(Self(self.0 & !(0xf << (4 * (depth - 1))))) }
     }
 
-    /// Its last name, counted from 0 for `a`; `None` for the root.
+    /// Returns the last component, where 0 is `a`, or `None` for the root.
     #[must_use]
     pub const fn name(self) -> Option<u8> {
         let depth = self.depth();
@@ -77,7 +77,7 @@ impl Path {
         Some(Self(to.0 | if rest == 0 { 0 } else { rest << (4 * above) }))
     }
 
-    /// Whether the bits form a valid path: no name is missing before another.
+    /// Whether the bits form a valid path, with no empty component in the middle.
     #[must_use]
     pub const fn is_whole(self) -> bool {
         let (mut rest, mut whole) = (self.0, true);
@@ -88,7 +88,7 @@ impl Path {
         whole
     }
 
-    /// Reads what [`fmt::Display`] writes: `/`, `/a`, `/a/b`.
+    /// Parses a path as written by [`fmt::Display`], such as `/`, `/a` or `/a/b`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let names = text.strip_prefix('/')?;
@@ -115,7 +115,7 @@ impl fmt::Display for Path {
     }
 }
 
-/// An operation on the tree.
+/// An operation on the replicated file system.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum TreeOp {
     /// Creates an empty file; the path must be free.
@@ -133,7 +133,7 @@ pub enum TreeOp {
     List(Path),
 }
 
-/// `make /a/b`, `/a/b=c`, `/a → /b`.
+/// Formats as, for example, `make /a/b`, `/a/b=c` or `/a → /b`.
 impl fmt::Display for TreeOp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

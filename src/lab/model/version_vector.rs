@@ -4,7 +4,7 @@ use super::{Ballot, Command, Key, NodeId, RequestId, Value};
 use std::cmp::Ordering;
 use std::fmt;
 
-/// A set of events. An event is the n-th of its node, written as a [`Ballot`] with round n.
+/// A set of events. A node's n-th event is represented by a [`Ballot`] with round n.
 ///
 /// For each node the vector counts the events seen without a gap, from the first on, as in the papers. Events
 /// seen out of order are kept beside these counts until the gap closes, so that a vector never claims more
@@ -26,9 +26,9 @@ use std::fmt;
 /// ```
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct VersionVector {
-    /// For each node, the number of its events seen without a gap, ordered by node; never 0.
+    /// The number of contiguous events seen from each node, sorted by node. Zero counts are omitted.
     counts: Vec<(NodeId, u32)>,
-    /// Events seen out of order, sorted; none directly follows its node's count.
+    /// The events seen after a gap, sorted.
     beyond: Vec<Ballot>,
 }
 
@@ -39,13 +39,13 @@ impl VersionVector {
         Self { counts: Vec::new(), beyond: Vec::new() }
     }
 
-    /// The number of a node's events that were seen without a gap, from the first on.
+    /// Returns the number of contiguous events seen from `node`, starting with its first.
     #[must_use]
     pub fn count(&self, node: NodeId) -> u32 {
         self.counts.binary_search_by_key(&node, |(known, _)| *known).map_or(0, |place| self.counts[place].1)
     }
 
-    /// The counts of events without a gap, ordered by node.
+    /// Returns each node's number of contiguous events, sorted by node.
     #[must_use]
     pub fn counts(&self) -> &[(NodeId, u32)] {
         &self.counts
@@ -111,8 +111,8 @@ impl VersionVector {
         }
     }
 
-    /// Moves events that directly follow their node's count into the count. `beyond` is sorted, so one pass
-    /// is enough.
+    /// Merges events into their node's count once the gap before them has closed. `out_of_order` is sorted, so one
+    /// pass is enough.
     fn close_gaps(&mut self) {
         let mut beyond = std::mem::take(&mut self.beyond);
         beyond.retain(|event| {
@@ -139,7 +139,7 @@ impl PartialOrd for VersionVector {
     }
 }
 
-/// `S1:2 S2:1`; an event seen out of order is added as `+4.S3`.
+/// Formats as `S1:2 S2:1`, followed by any out-of-order events, such as `+4.S3`.
 impl fmt::Display for VersionVector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, (node, count)) in self.counts.iter().enumerate() {
@@ -160,7 +160,7 @@ impl fmt::Debug for VersionVector {
 pub struct Version {
     /// The key that was written.
     pub key: Key,
-    /// The write as an event of the node that took it; events are counted per key.
+    /// The write's event ID at the node that accepted it. Events are counted per key.
     pub event: Ballot,
     /// The events of this key that the writer had seen.
     pub past: VersionVector,
@@ -168,7 +168,7 @@ pub struct Version {
     pub value: Value,
     /// The client's request.
     pub request: RequestId,
-    /// The time of the write on the clock of the node that took it, in µs.
+    /// The time of the write in µs, according to the clock of the node that accepted it.
     pub at: u64,
 }
 
@@ -194,18 +194,18 @@ impl Version {
     }
 }
 
-/// The events of a key that a client has seen. A node returns it with an answer, and the client sends it back
-/// with its next request for the key, without looking into it.
+/// The writes to a key that a client has seen. A node returns this opaque context with its reply, and the client
+/// sends it back with its next request for the key.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Context {
     /// The writes that the client has seen.
     pub seen: VersionVector,
-    /// The latest time of these writes, in µs.
+    /// The timestamp of the latest write that the client has seen, in µs.
     pub at: u64,
 }
 
 impl Context {
-    /// Adds all that another context has seen.
+    /// Merges another context into this one.
     pub fn join(&mut self, other: &Self) {
         self.seen.join(&other.seen);
         self.at = self.at.max(other.at);

@@ -1,16 +1,17 @@
-//! A broken safety property is a value with a witness: the page shows it, a test fails on it. Users will
-//! build unsafe clusters; that is the lesson, never a crash.
+//! Violations of safety properties, and their evidence. A violation is an ordinary value instead of a panic,
+//! because users deliberately build unsafe clusters to learn from them. The playground displays violations, and
+//! tests fail on them.
 
 use super::words::put;
 use super::{Arg, Index, Lang, NodeId, NodeSet, Text, Time, fill};
 use std::hash::{Hash, Hasher};
 
-/// The names of a property.
+/// A property's ID, name and description.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PropertyWord {
-    /// Its name in claims: `election-safety`.
+    /// The property's ID in claims, such as `election-safety`.
     pub id: &'static str,
-    /// Its name in the paper.
+    /// The property's name in the paper.
     pub name: Text,
     /// The property in a few words.
     pub statement: Text,
@@ -26,20 +27,20 @@ impl Hash for PropertyWord {
 /// A safety property that failed, with the evidence.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Violation {
-    /// The property.
+    /// The property that was violated.
     pub property: &'static PropertyWord,
-    /// The time of the event that broke it.
+    /// The time of the violation.
     pub at: Time,
-    /// The event that broke it, by its place in the run.
+    /// The index of the event that violated the property.
     pub event: u32,
-    /// The evidence.
+    /// The explanation of the violation, with the nodes and log entries involved.
     pub witness: Witness,
 }
 
 /// The evidence that a property failed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Witness {
-    /// A sentence that says why; each `{name}` in it stands for a value of `args`.
+    /// The template of a sentence that explains the violation. Each `{name}` is replaced by a value from `args`.
     pub text: Text,
     /// The values for the sentence, by name.
     pub args: Vec<(&'static str, Arg)>,
@@ -47,66 +48,67 @@ pub struct Witness {
     pub nodes: NodeSet,
     /// The log cells that disagree, by node and index.
     pub cells: Vec<(NodeId, Index)>,
-    /// Two quorums that share no node, if that is the reason.
+    /// Two disjoint quorums, if their lack of overlap caused the violation.
     pub quorums: Option<(NodeSet, NodeSet)>,
 }
 
-/// The names under which a [`Witness`] keeps its marks among its values. No sentence uses them.
+/// The reserved argument name under which a [`Witness`] lists lagging nodes. Like the tag for waiting clients, it
+/// never appears in a sentence.
 const LAGGING: &str = "#lagging";
 const CLIENTS: &str = "#clients";
 
 impl Witness {
-    /// A sentence without values.
+    /// Creates a witness from a sentence without placeholders.
     #[must_use]
     pub const fn plain(text: Text) -> Self {
         Self { text, args: Vec::new(), nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }
     }
 
-    /// Marks the witness of a missed deadline as being about these nodes, which lag behind the others. That alone does not
-    /// make a cluster stuck, as a missed deadline without a mark does.
+    /// Tags a missed deadline as affecting only these lagging nodes. Unlike an untagged missed deadline, this does
+    /// not by itself mean that the cluster is stuck.
     #[must_use]
     pub fn about_lagging(mut self, nodes: NodeSet) -> Self {
         self.args.push((LAGGING, Arg::Nodes(nodes)));
         self
     }
 
-    /// Marks the witness of a missed deadline as being about clients that wait, or may. The cluster is then stuck unless
-    /// it serves some client, and all that wait are located at nodes that reach no quorum.
+    /// Tags a missed deadline as affecting clients that are, or may be, waiting. The cluster then counts as stuck,
+    /// unless it serves some client and every waiting client is at a node that cannot reach a quorum.
     #[must_use]
     pub fn about_clients(mut self) -> Self {
         self.args.push((CLIENTS, Arg::Wide(1)));
         self
     }
 
-    /// The nodes that it is [marked](Self::about_lagging) with.
+    /// Returns the nodes that are [tagged](Self::about_lagging) as lagging.
     #[doc(hidden)]
     #[must_use]
     pub fn lagging(&self) -> NodeSet {
         if let Some(Arg::Nodes(nodes)) = self.arg(LAGGING) { nodes } else { NodeSet::EMPTY }
     }
 
-    /// Whether it is [marked](Self::about_clients) as being about clients.
+    /// Whether the witness is [tagged](Self::about_clients) as affecting clients.
     #[doc(hidden)]
     #[must_use]
     pub fn is_about_clients(&self) -> bool {
         self.arg(CLIENTS).is_some()
     }
 
-    /// The value of this name.
+    /// Looks up an argument by name.
     #[doc(hidden)]
     #[must_use]
     pub fn arg(&self, name: &str) -> Option<Arg> {
         self.args.iter().find(|(known, _)| *known == name).map(|(_, arg)| *arg)
     }
 
-    /// The sentence in one language. A value that is an [`Arg::Word`] may contain `{name}`s itself; they are
-    /// filled in too, to a depth of three.
+    /// Formats the explanation in `lang`. An [`Arg::Word`] may contain placeholders of its own, which are expanded
+    /// up to three levels deep.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         self.literal_sentence(super::Literals::NONE, lang)
     }
 
-    /// The same with the keys and values of a real system.
+    /// Like `sentence`, but uses the original keys and values from a real system.
     #[doc(hidden)]
     #[must_use]
     pub fn literal_sentence(&self, literals: &super::Literals, lang: Lang) -> String {

@@ -1,13 +1,13 @@
-//! Numbers of votes.
+//! Voting weights.
 
 use serde::Serialize;
 use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Sub};
 
-/// A number of votes: those of a node, those of several nodes together, or those that a phase needs.
+/// A number of votes, such as a node's weight, a set's total weight or a quorum threshold.
 ///
-/// A number of nodes is a plain number, so that code which counts heads instead of votes does not compile.
+/// Node counts are plain integers, so code that accidentally counts nodes instead of votes does not compile.
 ///
 /// ```
 /// use quorate_lab::model::{NodeId, NodeSet, Rule, Weight};
@@ -21,7 +21,7 @@ impl Weight {
     /// More votes than any cluster has.
     pub const MAX: Self = Self(u32::MAX);
 
-    /// The votes by which this weight exceeds another; none if it is not greater.
+    /// Subtracts `other`, saturating at 0.
     #[must_use]
     pub const fn beyond(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))

@@ -1,14 +1,14 @@
-//! Facts, and the sentences made from them in both languages.
+//! Facts, which are the trace's compact encoding of messages and rules, and their formatting as localised sentences.
 //!
-//! A fact is a code and up to four words, so that a run of a million events stays small. The tables of a
-//! [`super::Spec`] turn it into a sentence only when it is shown.
+//! A fact is a code and up to four `u32` arguments, so that a run with a million events stays small. The tables in
+//! a [`super::Spec`] turn it into a sentence only when it is displayed.
 
 use super::{
     Ballot, ClientId, Deed, Index, Key, Lang, NodeId, NodeSet, Op, Path, Term, Text, Value, Weight, said,
 };
 use std::fmt::{self, Write as _};
 
-/// The type of a packed word of a fact.
+/// The type of a message or protocol rule argument that is packed into a `u32` in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArgKind {
     /// A node; `u32::MAX` for none.
@@ -21,16 +21,16 @@ pub enum ArgKind {
     Value,
     /// A [`Key`].
     Key,
-    /// 0 or 1.
+    /// A boolean, packed as 0 or 1.
     Flag,
     /// A signed number in thousandths: the bits of a [`Milli`].
     Milli,
 }
 
-/// A value in a form that can be shown.
+/// A displayable value, such as an argument of a sentence.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Arg {
-    /// A packed word of a fact.
+    /// A packed `u32` argument and its type.
     Packed(ArgKind, u32),
     /// A set of nodes.
     Nodes(NodeSet),
@@ -42,7 +42,7 @@ pub enum Arg {
     Wide(u64),
     /// The name of a register or a lock.
     Key(Key),
-    /// A place in a tree of names.
+    /// A path in the file system.
     Path(Path),
     /// A client.
     Client(ClientId),
@@ -50,16 +50,16 @@ pub enum Arg {
     Deed(Deed),
     /// A signed number in billionths.
     Nano(i64),
-    /// A version vector: the event counts of the first [`VECTOR_SHOWN`] nodes, and the number of counts and
-    /// events left out.
+    /// A version vector, as the event counts of its first [`DISPLAYED_VECTOR_ENTRIES_MAX`] nodes and the number of
+    /// omitted entries.
     Vector([(NodeId, u32); VECTOR_SHOWN], u8),
 }
 
-/// The number of nodes of a version vector that are shown.
+/// The maximum number of a version vector's entries that are displayed.
 pub const VECTOR_SHOWN: usize = 5;
 
 impl Arg {
-    /// A version vector, cut to the part that is shown.
+    /// Converts a version vector, truncating it for display.
     #[must_use]
     pub fn vector(vector: &super::VersionVector) -> Self {
         let mut shown = [(NodeId(0), 0); VECTOR_SHOWN];
@@ -71,11 +71,11 @@ impl Arg {
     }
 }
 
-/// A type that packs into one word of a fact.
+/// A type that can be packed into a `u32`, to be stored in the trace as an argument of a message or protocol rule.
 pub trait Packed: Copy {
-    /// The kind of value that the word holds.
+    /// How the packed value is interpreted.
     const KIND: ArgKind;
-    /// Packs the value into a word.
+    /// Packs the value into a `u32`.
     fn pack(self) -> u32;
 }
 
@@ -167,7 +167,7 @@ impl Packed for Option<Value> {
     }
 }
 
-/// A reference, as patterns bind it, packs like the value itself.
+/// References pack like their values, so that pattern bindings can be used directly.
 impl<T: Packed> Packed for &T {
     const KIND: ArgKind = T::KIND;
     fn pack(self) -> u32 {
@@ -175,17 +175,18 @@ impl<T: Packed> Packed for &T {
     }
 }
 
-/// A code with up to four values, which [`Spec`](super::Spec) tables turn into words.
+/// The trace's compact encoding of a message or a rule, as a code and up to four arguments. The tables in a
+/// [`Spec`](super::Spec) turn it into text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Fact {
-    /// An index into one of a [`super::Spec`]'s tables.
+    /// The index of the message or protocol rule in the corresponding list of the protocol's [`super::Spec`].
     pub code: u8,
-    /// The packed values; the table gives the kind of each.
+    /// The packed arguments. The metadata of the message or protocol rule gives the type of each.
     pub args: [u32; 4],
 }
 
 impl Fact {
-    /// A fact with a code and up to four words.
+    /// Creates the trace encoding of a message or protocol rule from its code and up to four packed arguments.
     #[must_use]
     #[inline]
     pub fn of(code: u8, words: &[u32]) -> Self {
@@ -220,7 +221,7 @@ impl From<Option<Ballot>> for Arg {
     }
 }
 
-/// The importance of a rule's firing to a viewer.
+/// How important a protocol event is to someone who watches the run, from a routine heartbeat to a highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Notice {
     /// Happens all the time, such as a heartbeat.
@@ -231,22 +232,22 @@ pub enum Notice {
     Notable,
 }
 
-/// The name of a rule, its place in the paper, and its sentence.
+/// The metadata of a protocol rule: its name, its citation and the sentence that explains it.
 #[derive(Clone, Copy, Debug)]
 pub struct RuleWord {
-    /// Its name in the trace: `GrantVote`.
+    /// The rule's name in the trace, such as `GrantVote`.
     pub name: &'static str,
-    /// Its place in the paper: `Raft §5.4.1`.
+    /// The section of the paper that defines the rule, such as `Raft §5.4.1`.
     pub cite: &'static str,
-    /// Its importance to a viewer.
+    /// How important the rule is to a viewer.
     pub notice: Notice,
-    /// The names and kinds of its facts.
+    /// The names and kinds of the rule's arguments.
     pub args: &'static [(&'static str, ArgKind)],
-    /// The sentence, with `{me}` for the node and `{name}` for each fact.
+    /// The sentence's template, with `{me}` for the node and `{name}` for each argument.
     pub text: Text,
 }
 
-/// Appends one value to `out`, as it is shown to people.
+/// Formats a value for display and appends it to `out`.
 pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
     let none = || text!("none").get(lang);
     // Writing to a String cannot fail.
@@ -310,8 +311,7 @@ pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
     };
 }
 
-/// Plural phrases that follow a number, each with its singular. A phrase stands before all that it begins
-/// with.
+/// Plural phrases that can follow a number, with their singular forms. Longer phrases must come before their prefixes.
 const COUNTED: [(&str, &str); 25] = [
     (" votes have", " vote has"),
     (" votes follow", " vote follows"),
@@ -340,14 +340,14 @@ const COUNTED: [(&str, &str); 25] = [
     (" other sets", " other set"),
 ];
 
-/// The singular of the phrase that follows a value in an English sentence, and the text after it. `None`
-/// unless the value is `1` and a phrase of `COUNTED` follows.
+/// If `value` is `1` and `rest` starts with a phrase in `PLURAL_TO_SINGULAR`, returns the phrase's singular form
+/// and the remaining text.
 fn singular<'a>(value: &str, rest: &'a str) -> Option<(&'static str, &'a str)> {
     let counted = || COUNTED.iter().find_map(|(many, one)| Some((*one, rest.strip_prefix(many)?)));
     if value == "1" { counted() } else { None }
 }
 
-/// Appends a sentence to `out`, in which `put` writes the value of each `{name}`.
+/// Appends `template` to `out`, calling `put` to write the value of each `{name}` placeholder.
 pub fn fill(out: &mut String, template: &str, lang: Lang, put: &dyn Fn(&mut String, &str)) {
     let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
@@ -358,7 +358,7 @@ pub fn fill(out: &mut String, template: &str, lang: Lang, put: &dyn Fn(&mut Stri
         };
         let start = out.len();
         put(out, name);
-        // Templates have a space between Chinese and Latin text, which has to go if the value is in Chinese.
+        // Templates put spaces between Chinese text and placeholders. Remove them if the value is also Chinese.
         let joins = |tail: &&str| tail.starts_with(is_wide);
         let after = tail.strip_prefix(' ').filter(|tail| out[start..].ends_with(is_wide) && joins(tail));
         rest = after.unwrap_or(tail);
@@ -390,10 +390,10 @@ pub fn listed_with_and(items: &[String], lang: Lang) -> String {
     }
 }
 
-/// Writes a value, or `{name}` if there is none.
+/// Appends the value of a template placeholder to `out`, or the literal `{name}` if the value is missing.
 pub(super) fn put(out: &mut String, name: &str, value: Option<Arg>, lang: Lang) {
     match value {
-        // In brackets, the nodes are a set.
+        // Join nodes with "and", except inside parentheses.
         Some(Arg::Nodes(set)) if set.len() > 1 && !out.ends_with(['(', '（']) => {
             let names: Vec<String> = set.iter().map(|node| node.to_string()).collect();
             out.push_str(&listed_with_and(&names, lang));
@@ -414,9 +414,9 @@ const fn is_wide(c: char) -> bool {
     c >= '\u{2e80}'
 }
 
-/// Replaces the name of a node in a sentence that has already named it.
+/// The pronoun that replaces a node's name when a sentence mentions that node again.
 const ITSELF: Text = text!("itself");
-/// Corrections of "itself" in English, by the words around it.
+/// Replacements that fix the grammar around "itself" in English.
 const FORMS: [(&str, &str); 6] = [
     ("because itself ", "because it "),
     ("itself's", "its own"),
@@ -427,14 +427,15 @@ const FORMS: [(&str, &str); 6] = [
 ];
 
 impl RuleWord {
-    /// The sentence for one firing of the rule at node `me`. Where `me` is also a fact of the sentence, it is
-    /// named only once.
+    /// Formats the sentence for one firing of the rule at node `me`. If `me` also appears as a later argument, a
+    /// pronoun is used instead.
     #[must_use]
     pub fn sentence(&self, me: NodeId, fact: &Fact, lang: Lang) -> String {
         self.sentence_about(me, fact, &[], lang)
     }
 
-    /// The same with `commands` in place of the facts with these names, whose value only a write has.
+    /// Like `sentence`, but replaces the named arguments with the operations in `commands`. This is needed because
+    /// an argument can only hold a written value, which other operations lack.
     #[doc(hidden)]
     #[must_use]
     pub fn sentence_about(

@@ -1,4 +1,4 @@
-//! What a node needs to acknowledge a write, and the reasons why no node can.
+//! What a node needs in order to acknowledge a write, and the possible causes of an outage.
 
 use super::{NodeId, NodeSet, Span, Weight};
 
@@ -7,12 +7,12 @@ use super::{NodeId, NodeSet, Span, Weight};
 pub enum OutageCause {
     /// Every node that could take a write is down or paused.
     NoServer,
-    /// No connected nodes form a quorum. It has the votes that are reachable and those that are needed, unless a
-    /// written rule decides.
+    /// No set of connected nodes forms a quorum. Holds the reachable and required votes, or `None` if a quorum
+    /// expression is used.
     NoQuorum(Option<(Weight, Weight)>),
-    /// No node leads, or only one that reaches no quorum.
+    /// There is no leader, or the leader cannot reach a quorum.
     NoLeader,
-    /// The same while a node is a candidate.
+    /// There is no working leader, and an election is in progress.
     Electing,
     /// Several proposers keep preempting each other.
     CompetingProposers,
@@ -22,14 +22,14 @@ pub enum OutageCause {
     WaitingForReplica(NodeSet),
     /// The primary refuses writes, because it has too few replicas that are in sync.
     TooFewInSync {
-        /// The number that are in sync.
+        /// The number of replicas that are in sync with the primary.
         in_sync: u32,
-        /// The configured minimum.
+        /// The configured minimum number of in-sync replicas.
         needed: u32,
     },
-    /// No node leads, and no server reaches the nodes that appoint a leader.
+    /// There is no leader, and no server can reach the controllers that appoint one.
     ControllerUnreachable,
-    /// The nodes through which clients send their requests reach no server that could acknowledge a write.
+    /// The nodes through which clients send requests cannot reach any server that could acknowledge a write.
     ClientsCutOff(NodeSet),
     /// Transactions need two shards whose leaders cannot reach each other.
     ShardsApart,
@@ -39,18 +39,18 @@ pub enum OutageCause {
     LossyLinks(u32),
 /// Writes wait for the stalled disks of these nodes.
 DiskStalled(NodeSet),
-    /// None of these is known to apply.
+    /// The cause is unknown.
     Other,
 }
 
 impl OutageCause {
-    /// The same cause, but [`Self::NoLeader`] for an election.
+    /// Maps `Electing` to [`Self::NoLeader`], and leaves other causes unchanged.
     #[must_use]
     pub const fn without_elections(self) -> Self {
         if let Self::Electing = self { Self::NoLeader } else { self }
     }
 
-    /// Its id in JSON.
+    /// Returns the cause's ID in JSON output.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -72,35 +72,37 @@ impl OutageCause {
     }
 }
 
-/// What a node needs to acknowledge a write. In a protocol with a leader, it must also lead.
+/// What a node needs in order to acknowledge a write. In a leader-based protocol, it must also be the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WritePath {
-    /// Whether the node takes writes, or could after an election. A controller does not.
+    /// Whether the node accepts writes, or could after an election. This is false for a controller.
     pub is_server: bool,
-    /// The phases in which it must reach a quorum, one bit each.
+    /// A bit mask of the phases in which the node must reach a quorum.
     pub phases: u8,
-    /// The nodes that count towards these quorums.
+    /// The nodes whose votes count towards the quorums that a write needs.
     pub voters: NodeSet,
-    /// The node that it must reach to have a transaction coordinated. That node must then reach all others.
+    /// The transaction coordinator that the node must reach. The coordinator must then reach all the other required
+    /// nodes.
     pub coordinator: Option<NodeId>,
-    /// The nodes that it must all reach.
+    /// The transaction's participants, all of which must be reachable.
     pub participants: NodeSet,
-    /// Further nodes, and the number of them that it must reach.
+    /// The node's replicas, and how many of them it must reach.
     pub replicas: (NodeSet, u8),
-    /// The nodes through which clients send their requests, if there are such. It must reach one of them.
+    /// The nodes through which clients send their requests, if any. At least one must be reachable.
     pub clients: NodeSet,
-    /// The nodes that appoint a leader, and the number of them that it must reach to be appointed.
+    /// The controllers that appoint a leader, and how many of them the node must reach to be appointed.
     pub controllers: (NodeSet, u8),
-    /// The reason why it acknowledges nothing now, whichever nodes it reaches.
+    /// Why the node currently cannot acknowledge writes, regardless of which nodes it can reach.
     pub obstacle: Option<OutageCause>,
-    /// Whether a refusal can be the result of a vote, and so is no sign of an outage.
+    /// Whether a write can be rejected by an ordinary "no" vote, so that a rejection does not indicate an outage.
     pub may_vote_no: bool,
-    /// The time for which it still acknowledges writes after a fault that will stop it, unless the protocol's deadline covers that.
+    /// How long the node keeps acknowledging writes after a fault that will eventually stop it, if the protocol's
+    /// deadline does not already cover that time.
     pub grace_period: Span,
 }
 
 impl WritePath {
-    /// The path of a server that needs no other node.
+    /// The write path of a server that needs no other node.
     pub const ALONE: Self = Self {
         is_server: true,
         phases: 0,
@@ -114,8 +116,8 @@ impl WritePath {
         may_vote_no: false,
         grace_period: Span(0),
     };
-    /// The path of a server that needs a quorum in every phase.
+    /// The write path of a server that needs a quorum in every phase.
     pub const QUORUM: Self = Self { phases: u8::MAX, ..Self::ALONE };
-    /// The path of a node that never takes writes.
+    /// The write path of a node that never accepts writes.
     pub const NONE: Self = Self { is_server: false, ..Self::ALONE };
 }

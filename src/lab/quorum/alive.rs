@@ -48,8 +48,8 @@ pub fn availability(rule: &Rule, phases: &[Phase], up: f64) -> f64 {
     f64::min(enough, 1.0)
 }
 
-/// The largest threshold of these phases, which live nodes must reach to contain a quorum of each; 0 without
-/// phases.
+/// Returns the largest threshold of these phases, or 0 if there are none. A set that reaches it is a quorum of
+/// every phase.
 pub(super) fn strictest(rule: &Rule, phases: &[Phase]) -> Weight {
     phases.iter().map(|&phase| rule.threshold(phase)).max().unwrap_or(Weight(0))
 }

@@ -1,12 +1,12 @@
-//! Numbers of sets, which exceed 128 bits in clusters of more than 128 nodes.
+//! A big integer for counting sets of nodes, because the counts exceed 128 bits in clusters of more than 128 nodes.
 
 use serde_json::Value;
 use std::ops::AddAssign;
 
-/// A power of ten, so that printing needs no division.
+/// The base of the big integer's digits. It is a power of ten, so that printing needs no division.
 const BASE: u64 = 10u64.pow(18);
 
-/// A whole number of any size: its digits to the [`BASE`], the lowest first, without leading zeros.
+/// An unsigned big integer, stored as little-endian digits in base [`DIGIT_BASE`] without leading zeros.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Count(Vec<u64>);
 
@@ -15,7 +15,8 @@ impl Count {
         Self(vec![1])
     }
 
-    /// The difference to a number that is not larger. It is rounded only after subtracting, so nothing cancels.
+    /// Returns `self - smaller`, which must not be negative. Rounding happens after the subtraction, to avoid
+    /// cancellation errors.
     pub fn above(&self, smaller: &Self) -> f64 {
         let (mut difference, mut unit, mut borrow) = (0.0, 1.0, 0);
         for (place, digit) in self.0.iter().enumerate() {
@@ -27,7 +28,7 @@ impl Count {
         difference
     }
 
-    /// A number, or a string of digits from 2⁶⁴ on.
+    /// Converts to a JSON number, or to a string of digits if the value is 2⁶⁴ or more.
     pub fn to_json(&self) -> Value {
         let mut digits = self.0.iter().rev();
         let first = digits.next().unwrap_or(&0).to_string();

@@ -1,9 +1,8 @@
-//! Quorum rules as binary decision diagrams: the nodes are considered one after another, and equal
-//! subproblems are shared.
+//! Quorum rules as binary decision diagrams (BDDs). Each level decides whether one cluster node is in the set, and
+//! identical subdiagrams are shared.
 //!
-//! A quorum system of 101 nodes may have 2¹⁰¹ sets, but its diagram rarely has more than a few
-//! thousand steps. Questions about all sets are answered by a pass over the steps (Bryant 1986; for
-//! families of sets Minato 1993).
+//! A cluster of 101 nodes has 2¹⁰¹ subsets, but its BDD rarely has more than a few thousand vertices. Questions
+//! about all subsets are answered in one pass over the vertices (Bryant 1986; for families of sets, Minato 1993).
 
 use super::minimal::{rank, sort_quorums};
 use super::{Expr, MinimalProfile};
@@ -12,12 +11,12 @@ use std::collections::HashMap;
 use std::fmt;
 use std::hash::BuildHasherDefault;
 
-/// The reason why a question has no answer.
+/// The reason why a quorum system could not be analysed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unanswered {
-    /// The diagram of the system, or the search for the best strategy, became too large.
+    /// The decision diagram, or the search for the optimal strategy, became too large.
     TooLarge,
-    /// No strategy was found that is proven to be the best.
+    /// No provably optimal strategy was found.
     Unproven,
 }
 
@@ -34,21 +33,21 @@ impl fmt::Display for Unanswered {
 
 impl std::error::Error for Unanswered {}
 
-/// A diagram in a [`Table`], given by its first step.
+/// Identifies a BDD in a [`BddTable`] by the index of its root vertex.
 pub(super) type Root = u32;
 
-/// The rule without any quorum, or the empty family.
+/// The false terminal of a BDD. It represents a quorum rule that no set satisfies, or an empty family of sets.
 pub(super) const NEVER: Root = 0;
 
-/// The rule for which every set is a quorum, or the family that contains only the empty set.
+/// The true terminal of a BDD. It represents a quorum rule that every set satisfies, or the family that contains
+/// only the empty set.
 pub(super) const ALWAYS: Root = 1;
 
-/// The largest number of steps in a table, and of results that it remembers.
+/// The maximum number of vertices in a BDD table. A quorum system that needs more is too large to analyse.
 const STEPS_MAX: usize = 500_000;
 const RESULTS_MAX: usize = 2_000_000;
 
-/// A decision: whether the node at this place of the order is in the set, with the next
-/// step for no and for yes.
+/// A BDD vertex, which branches on whether the cluster node at its level is in the set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Step {
     place: u8,
@@ -66,30 +65,30 @@ enum Work {
     Outside(Root, Root),
 }
 
-/// Diagrams with shared steps. Equal rules always have the same [`Root`].
+/// A collection of BDDs that share their vertices. Equivalent rules always have the same [`BddId`].
 pub(super) struct Table {
-    /// The nodes in the order in which they are considered.
+    /// The cluster node that each level decides on.
     order: Vec<NodeId>,
     steps: Vec<Step>,
     known: HashMap<Step, Root, BuildHasherDefault<Fingerprint>>,
     done: HashMap<Work, Root, BuildHasherDefault<Fingerprint>>,
-    /// The number of look-ups in the two maps so far, which measures the time spent, and its limit.
+    /// The number of vertex and operation cache lookups so far, which is a deterministic measure of the time spent.
     effort: u64,
     effort_max: u64,
 }
 
 impl Table {
-    /// A table that considers the nodes of `order` first, then all others. It gives up after `effort_max`
-    /// look-ups.
+    /// Creates a BDD table whose levels are the nodes in `variable_order`, followed by all others. Operations fail
+    /// after `lookups_max` lookups.
     pub fn new(nodes: usize, mut order: Vec<NodeId>, effort_max: u64) -> Self {
         order.extend(NodeId::all(nodes).filter(|node| !order.contains(node)).collect::<Vec<_>>());
-        // The two ends are no decisions.
+        // The two terminals are placeholders that never branch.
         let end = Step { place: u8::MAX, without: NEVER, with: NEVER };
         let (known, done) = Default::default();
         Self { order, steps: vec![end; 2], known, done, effort: 0, effort_max }
     }
 
-    /// The number of look-ups so far.
+    /// Returns the number of vertex and operation cache lookups so far, which measures the work done.
     pub fn effort(&self) -> u64 {
         self.effort
     }
@@ -114,12 +113,13 @@ impl Table {
         Ok(root)
     }
 
-    /// A step of a rule. It is left out if the rule does not depend on the node.
+    /// Creates a vertex of a rule's BDD, or skips it if both branches are the same.
     fn ask(&mut self, place: u8, without: Root, with: Root) -> Result<Root, Unanswered> {
         if without == with { Ok(with) } else { self.step(place, without, with) }
     }
 
-    /// A step of a family of sets. It is left out if the node is in none of the sets.
+    /// Creates a vertex of a zero-suppressed diagram, which represents a family of sets. The vertex is skipped if
+    /// no set contains its node.
     fn family(&mut self, place: u8, without: Root, with: Root) -> Result<Root, Unanswered> {
         if with == NEVER { Ok(without) } else { self.step(place, without, with) }
     }
@@ -128,8 +128,8 @@ impl Table {
         self.steps[root as usize].place
     }
 
-    /// The remaining rule once it is known whether the node at this place is in the set; `place` must not
-    /// come after the first step of the rule.
+    /// Returns the rule that remains once the node at the given level is fixed as present or absent. That level
+    /// must not be below the rule's root.
     fn branch(&self, root: Root, place: u8, with: bool) -> Root {
         let step = self.steps[root as usize];
         match with {
@@ -153,7 +153,7 @@ impl Table {
         Ok(root)
     }
 
-    /// The rule that is `yes` for sets which are quorums of `which`, and `no` for all others.
+    /// Returns the rule that equals `yes` for the quorums of `which`, and `no` for all other sets.
     fn choice(&mut self, which: Root, yes: Root, no: Root) -> Result<Root, Unanswered> {
         match which {
             ALWAYS => return Ok(yes),
@@ -178,12 +178,12 @@ impl Table {
         })
     }
 
-    /// The rule whose quorums are those of both rules.
+    /// Returns the rule whose quorums satisfy both rules.
     pub fn both(&mut self, one: Root, other: Root) -> Result<Root, Unanswered> {
         self.choice(one, other, NEVER)
     }
 
-    /// The diagram of a rule.
+    /// Builds the BDD of a quorum expression.
     pub fn rule(&mut self, rule: &Expr) -> Result<Root, Unanswered> {
         let (least, of) = match rule {
             Expr::Node(node) => {
@@ -205,20 +205,20 @@ impl Table {
         Ok(enough[least])
     }
 
-    /// The diagram of a threshold of at least 1; the weights are in the order of the nodes.
+    /// Builds the BDD of a weighted vote. `weights` is indexed by node, and `threshold` must be at least 1.
     pub fn votes(&mut self, weights: &[u8], threshold: u32) -> Result<Root, Unanswered> {
         let total: u32 = weights.iter().copied().map(u32::from).sum();
         if threshold > total {
             return Ok(NEVER);
         }
-        // enough[s]: the nodes from this place on have at least weight s.
+        // enough[s]: the nodes from this level onwards have a weight of at least s.
         let mut enough = vec![NEVER; threshold as usize + 1];
         enough[0] = ALWAYS;
         let mut before = total as usize;
         for place in (0..self.order.len()).rev() {
             let weight = usize::from(weights[self.order[place].index()]);
             before -= weight;
-            // A smaller sum is never needed, and neighbouring sums often have the same step.
+            // A smaller sum is never needed, and adjacent sums often share a vertex.
             let mut last = ((NEVER, NEVER), NEVER);
             for sum in ((threshold as usize).saturating_sub(before).max(1)..enough.len()).rev() {
                 let sides = (enough[sum], enough[sum.saturating_sub(weight)]);
@@ -231,7 +231,7 @@ impl Table {
         Ok(enough[threshold as usize])
     }
 
-    /// The remaining rule once it is known whether the node at this place is in the set.
+    /// Returns the rule that remains once the node at the given level is fixed as present or absent.
     fn given(&mut self, root: Root, place: u8, up: bool) -> Result<Root, Unanswered> {
         if self.place_of(root) >= place {
             return Ok(self.branch(root, place, up));
@@ -243,7 +243,7 @@ impl Table {
         })
     }
 
-    /// The rule whose quorums need none of these nodes.
+    /// Returns the rule that remains if all of `nodes` are absent.
     pub fn without(&mut self, root: Root, nodes: NodeSet) -> Result<Root, Unanswered> {
         let places = (0..self.order.len()).filter(|place| nodes.contains(self.order[*place]));
         places
@@ -260,7 +260,7 @@ impl Table {
         self.once(Work::Standing(root), |table| {
             let step = table.steps[root as usize];
             let without = table.standing(step.without)?;
-            // If the set has this node, another one may fail, or this one.
+            // A set that contains this node must survive either another node's failure or this node's.
             let other = table.standing(step.with)?;
             let with = table.both(other, step.without)?;
             table.ask(step.place, without, with)
@@ -304,7 +304,7 @@ impl Table {
         })
     }
 
-    /// The sets of a family that are no quorums of a rule.
+    /// Returns the sets in `family` that are not quorums of `rule`.
     fn outside(&mut self, family: Root, rule: Root) -> Result<Root, Unanswered> {
         match (family, rule) {
             (NEVER, _) | (_, ALWAYS) => return Ok(NEVER),
@@ -325,9 +325,8 @@ impl Table {
         })
     }
 
-    /// A quorum of each of the two rules such that they share no node; `None` if there are none. The first
-    /// quorum has the fewest nodes possible, and among those the earliest ones. The second one is chosen in
-    /// the same way among the quorums disjoint from the first.
+    /// Finds a pair of disjoint quorums, one from each rule. The first is as small as possible, with ties broken by
+    /// lowest node IDs. The second is chosen in the same way among the quorums that are disjoint from the first.
     pub fn disjoint(&mut self, one: Root, other: Root) -> Result<Option<(NodeSet, NodeSet)>, Unanswered> {
         let left_to_other = self.mirrored(other)?;
         let apart = self.both(one, left_to_other)?;
@@ -335,12 +334,12 @@ impl Table {
         Ok(self.diagram(other).earliest(first).map(|second| (first, second)))
     }
 
-    /// A single rule or family, separate from the table.
+    /// Copies one rule or family of sets out of the table.
     pub fn diagram(&self, root: Root) -> Diagram {
         let mut seen = vec![false; root as usize + 1];
         seen[root as usize] = true;
         let mut steps = Vec::new();
-        // A step leads only to steps that were created earlier.
+        // A vertex only points to vertices that were created earlier.
         for place in (2..seen.len()).rev() {
             if seen[place] {
                 let step = self.steps[place];
@@ -364,12 +363,12 @@ impl Table {
     }
 }
 
-/// A rule or a family of sets, ready for questions.
+/// A standalone, read-only decision diagram of a quorum rule or a family of sets.
 pub(super) struct Diagram {
     nodes: usize,
-    /// The start: one of the two ends, or the index of a question plus 2.
+    /// The root, which is 0 or 1 for a terminal, and otherwise an index into `decisions` plus 2.
     first: usize,
-    /// The decisions. Each one leads only to earlier ones.
+    /// The non-terminal vertices. Each one points only to earlier ones.
     questions: Vec<Question>,
 }
 
@@ -381,7 +380,7 @@ struct Question {
 }
 
 impl Diagram {
-    /// Computes a value for each question from the values of its two successors.
+    /// Computes a value for each vertex, bottom-up, from the values of its two children.
     fn values<T>(&self, ends: [T; 2], mut join: impl FnMut(&Question, &T, &T) -> T) -> Vec<T> {
         let mut values = Vec::with_capacity(self.questions.len() + 2);
         values.extend(ends);
@@ -401,7 +400,7 @@ impl Diagram {
         Self { nodes, first: NEVER as usize, questions: Vec::new() }
     }
 
-    /// The quorums with the fewest nodes, but at most `limit`.
+    /// Returns up to `limit` of the quorums with the fewest nodes.
     pub fn smallest(&self, limit: usize) -> Vec<NodeSet> {
         let fewest = self.values([None, Some(0u32)], |_, without, with| fewer(*without, *with));
         let mut found = Vec::new();
@@ -422,7 +421,7 @@ impl Diagram {
         found
     }
 
-    /// The number of decisions.
+    /// Returns the number of non-terminal vertices in the BDD.
     pub fn questions(&self) -> usize {
         self.questions.len()
     }
@@ -432,7 +431,7 @@ impl Diagram {
         self.first == NEVER as usize
     }
 
-    /// The quorum that has none of the `absent` nodes and the fewest others, and among those the earliest ones.
+    /// Returns the smallest quorum that avoids the `absent` nodes, with ties broken by lowest node IDs.
     fn earliest(&self, absent: NodeSet) -> Option<NodeSet> {
         self.value([None, Some(NodeSet::EMPTY)], |question, without, with| {
             let with = with.filter(|_| !absent.contains(question.node));
@@ -446,8 +445,7 @@ impl Diagram {
         self.value([0.0, 1.0], |_, without, with| (1.0 - up) * without + up * with)
     }
 
-    /// The largest number of nodes that may fail, whichever they are, with a quorum left; `None`
-    /// if there is no quorum.
+    /// Returns how many arbitrary node failures always leave a quorum, or `None` if there is no quorum.
     pub fn resilience(&self) -> Option<u32> {
         let enough_to_stop = self
             .value([0, u32::MAX], |_, without: &u32, with| with.min(&without.saturating_add(1)).to_owned());
@@ -467,7 +465,7 @@ impl Diagram {
     pub fn by_size(&self) -> Vec<u128> {
         let place =
             |at: usize| at.checked_sub(2).map_or(self.nodes, |question| self.questions[question].place);
-        // The number of sets that lead to a question, by size. Only nodes before the question are counted.
+        // For each vertex, count by size the sets that lead to it. Only nodes above its level are counted.
         let mut coming = vec![Vec::new(); self.questions.len() + 2];
         coming[self.first] = with_any_of(place(self.first), vec![1u128]);
         for (at, question) in self.questions.iter().enumerate().rev() {
@@ -506,7 +504,7 @@ impl Diagram {
         swings
     }
 
-    /// The quorum with the lowest sum of prices over its nodes, and this sum.
+    /// Returns the lowest total price of any quorum, and that quorum. `price` is indexed by node.
     pub fn cheapest(&self, price: &[f64]) -> Option<(f64, NodeSet)> {
         let costs = self.values([f64::INFINITY, 0.0], |question, without, with| {
             f64::min(*without, with + price[question.node.index()])
@@ -562,13 +560,13 @@ impl Diagram {
     }
 }
 
-/// The number of nodes in the smallest quorum, from those without and with one more node.
+/// Returns the smallest quorum size at a vertex, given the smallest sizes in its two branches.
 fn fewer(without: Option<u32>, with: Option<u32>) -> Option<u32> {
     let with = with.map(|more| more + 1);
     without.into_iter().chain(with).min()
 }
 
-/// The number of sets of each size, after each set is combined with every choice out of `nodes` more nodes.
+/// Updates the counts of sets by size to include `nodes` more nodes, each of which may be present or absent.
 fn with_any_of(nodes: usize, mut sizes: Vec<u128>) -> Vec<u128> {
     sizes.resize(sizes.len() + nodes, 0);
     for _ in 0..nodes {

@@ -7,11 +7,10 @@ use std::fmt;
 /// The longest text of a quorum system, in characters.
 pub const TEXT_MAX: usize = 20_000;
 
-/// The greatest depth of nested rules.
 const DEPTH_MAX: usize = 100;
 
 impl fmt::Display for Expr {
-    /// The rule in its notation, for nodes that are called S1, S2, ….
+    /// Formats the rule in quoracle notation, with the nodes named S1, S2 and so on.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.shown(&names(NODES_MAX)))
     }
@@ -22,7 +21,7 @@ fn names(nodes: usize) -> Vec<String> {
 }
 
 impl Expr {
-    /// Reads a single rule about the nodes S1, S2, ….
+    /// Parses a single rule over the nodes S1, S2 and so on.
     ///
     /// # Errors
     ///
@@ -40,7 +39,7 @@ impl Expr {
         if parser.next < parser.tokens.len() { Err(parser.expected("`+`, `*` or the end")) } else { Ok(rule) }
     }
 
-    /// The rule in its notation.
+    /// Formats the rule in quoracle notation.
     pub(super) fn shown(&self, names: &[String]) -> String {
         let (least, of) = match self {
             Self::Node(node) => return names[node.index()].clone(),
@@ -61,9 +60,8 @@ impl Expr {
     }
 }
 
-/// Reads a quorum system: `reads=… writes=…`, where one side may be `dual` or be missing, which means the
-/// same; or a single rule, which is for reads. `names` are the names of the nodes; without them, every
-/// new name is a new node.
+/// Parses a quorum system, written either as `reads=… writes=…` or as a single rule for reads. A side that is
+/// missing or `dual` becomes the dual of the other. If `names` is `None`, each new name defines a new node.
 pub(super) fn system(
     text: &str,
     path: &str,
@@ -84,7 +82,7 @@ fn error(path: &str, expected: String, found: String) -> SpecError {
     SpecError { path: path.into(), expected, found }
 }
 
-/// A word or a sign, with the position of its first character, from 1.
+/// A word or symbol, with the 1-based position of its first character.
 struct Token {
     text: String,
     at: usize,
@@ -156,7 +154,7 @@ impl<'a> Parser<'a> {
         if self.take(sign) { Ok(()) } else { Err(self.expected(what)) }
     }
 
-    /// The rules for reads and writes; `None` for a side that is the dual of the other.
+    /// Parses the rules for reads and writes. A side is `None` if it is the dual of the other.
     fn sides(&mut self) -> Result<[Option<Expr>; 2], SpecError> {
         let mut sides = [None, None];
         if self.peek(1) != "=" {
@@ -186,8 +184,8 @@ impl<'a> Parser<'a> {
         Ok(sides)
     }
 
-    /// Whether the next side is the word `dual`. With capitals it may also be a node: one that is known, or part of a
-    /// longer rule.
+    /// Whether the next token is the keyword `dual`. If it contains capitals, it is treated as a node instead when
+    /// a node has that name or an operator follows.
     fn is_at_dual(&self) -> bool {
         let (word, after) = (self.peek(0), self.peek(1));
         let is_node = self.names.iter().any(|name| name == word) || ["+", "*"].contains(&after);
@@ -248,7 +246,7 @@ impl<'a> Parser<'a> {
         Ok(Expr::Node(NodeId::at(place)))
     }
 
-    /// `choose(2, a, b, c)`, `choose2(a, b, c)`, `majority(a, b, c)` and `dual(a*b)`.
+    /// Parses a call such as `choose(2, a, b, c)`, `choose2(a, b, c)`, `majority(a, b, c)` or `dual(a*b)`.
     fn function(&mut self, name: &str) -> Result<Expr, SpecError> {
         let number = name.strip_prefix("choose");
         let known = ["majority", "dual"].contains(&name)

@@ -1,4 +1,5 @@
-//! The facts about a read/write quorum system, computed from votes or from other rules.
+//! Computes the overlap, fault tolerance and minimal quorums of a read/write quorum system, from either weights or
+//! quorum expressions.
 
 use super::diagram::{ALWAYS, Diagram, Root, Table};
 use super::minimal::sort_quorums;
@@ -10,15 +11,15 @@ use super::{
 };
 use crate::model::{NodeId, NodeSet};
 
-/// The probabilities of failure for which the availability is reported, each with its text.
+/// The node failure probabilities for which availability is reported, each with its JSON key.
 pub(super) const DOWN: [(&str, f64); 4] = [("0.01", 0.01), ("0.1", 0.1), ("0.3", 0.3), ("0.5", 0.5)];
 
 /// Two quorums that share no node, if there are any.
 type Apart = Option<(NodeSet, NodeSet)>;
 
-/// The facts about the two phases, and about both together.
+/// The analysis of the read and write phases, separately and together.
 pub(super) struct Facts {
-    /// Disjoint quorums: a read and a write, two reads, and two writes.
+    /// A read quorum and a write quorum that are disjoint, if there are any.
     pub across: Apart,
     pub reads: Apart,
     pub writes: Apart,
@@ -28,11 +29,11 @@ pub(super) struct Facts {
 
 /// The failures that a phase, or both together, can survive.
 pub(super) struct Survived {
-    /// The largest number of nodes that may be down, whichever they are; `None` if there is no quorum.
+    /// How many arbitrary node failures are tolerated, or `None` if there is no quorum.
     pub resilience: Option<u32>,
-    /// The nodes that may be down alone.
+    /// The nodes whose individual failure is tolerated.
     pub single: NodeSet,
-    /// The probability that there is a quorum, for each entry of [`DOWN`].
+    /// The probability that a quorum is up, for each entry in [`FAILURE_PROBABILITIES`].
     pub availability: [f64; DOWN.len()],
 }
 
@@ -48,7 +49,8 @@ pub(super) struct PhaseFacts {
 impl Facts {
     /// # Errors
     ///
-    /// If the rules are no votes, and their diagrams become too large.
+    /// Analyses the read and write quorums of `rule`. Fails if the rule uses quorum expressions whose decision
+    /// diagrams become too large.
     pub fn of(rule: &Rule) -> Result<Self, Unanswered> {
         if rule.others().is_empty() { Ok(Self::of_votes(rule)) } else { Self::of_diagrams(rule) }
     }
@@ -78,7 +80,7 @@ impl Facts {
         }
     }
 
-    /// The facts of any rule, computed from decision diagrams that share one table.
+    /// Analyses any rule using decision diagrams that share one table.
     fn of_diagrams(rule: &Rule) -> Result<Self, Unanswered> {
         let nodes = rule.nodes();
         let (mut table, phases) = diagrams(&[(rule, READ), (rule, WRITE)])?;

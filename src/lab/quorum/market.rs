@@ -1,14 +1,14 @@
-//! The search for a best strategy, by means of prices.
+//! Finds the optimal strategy for choosing quorums by column generation.
 //!
-//! The best strategy is the solution of a linear programme (Naor, Wool 1998; Whittaker and others 2021) with
-//! a variable for each quorum, which are too many to write down. Its dual has one *price* for each node; the
-//! cost of the cheapest quorums at these prices is a lower bound for every strategy. So the search begins
-//! with a few quorums. It computes the best prices for them, looks for a quorum that is cheaper than all of
-//! them, adds it, and repeats (column generation). A decision diagram finds the cheapest quorum quickly.
-//! Nodes that can be exchanged have a common price, and take turns in the strategy.
+//! The optimal strategy solves a linear programme with one variable per quorum (Naor and Wool 1998; Whittaker et
+//! al. 2021), but there are too many quorums to list. The dual programme has one *price* per node, and the cost of
+//! the cheapest quorums at these prices is a lower bound for every strategy. The search therefore starts with a few
+//! quorums, computes the optimal prices for them, adds a quorum that is cheaper than all of them, and repeats. A
+//! decision diagram finds the cheapest quorum quickly. Interchangeable nodes share a price and take turns in the
+//! strategy.
 //!
-//! When there is no cheaper quorum left, the prices prove that the strategy is the best. No answer is
-//! given without this proof.
+//! When no cheaper quorum remains, the prices prove that the strategy is optimal. No result is returned without
+//! this proof.
 
 use super::Measure::{self, Latency, Load, Network};
 use super::diagram::Diagram;
@@ -17,14 +17,15 @@ use super::{NodeCost, Phase, Unanswered};
 use crate::model::NodeSet;
 use microlp::{ComparisonOp, LinearExpr, OptimizationDirection, Problem, Solution, SolveOutcome, Variable};
 
-/// The limits of a search: the number of price rounds, and the number of decisions visited in diagrams.
+/// The maximum number of column generation iterations in the search for an optimal quorum strategy.
 const ROUNDS_MAX: usize = 500;
 const QUESTIONS_MAX: usize = 1_000_000_000;
 
-/// The largest relative difference between the strategy and its lower bound that counts as a proof.
+/// The largest relative gap between a strategy and its lower bound at which the strategy counts as optimal.
 const PROVEN: f64 = 1e-7;
 
-/// A quorum in the search. It stands for all quorums that result from exchanging nodes within their groups.
+/// A column of the linear programme. It represents a quorum, and all quorums obtained from it by swapping
+/// interchangeable nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Offer {
     phase: Phase,
@@ -32,15 +33,16 @@ pub(super) struct Offer {
     latency: f64,
 }
 
-/// The prices of a round.
+/// The dual variables (prices) of the linear programme for the optimal quorum strategy, in one iteration.
 pub(super) struct Prices {
-    /// The price of the load of one node of each group.
+    /// For each group of interchangeable nodes, the dual variable (price) of the load constraint on one of its nodes.
     node: Vec<f64>,
-    /// The price of each measure. The price of the load is divided among the nodes.
+    /// The dual variables (prices) of load, network load and latency, in that order. The price of the load is
+    /// divided among the nodes.
     measure: [f64; 3],
 }
 
-/// The role of a measure in a search: ignored, minimised, or limited.
+/// Whether the strategy optimiser ignores, minimises or limits a metric such as load or latency.
 #[derive(Clone, Copy)]
 enum Role {
     Free,
@@ -48,26 +50,27 @@ enum Role {
     Most(f64),
 }
 
-/// The best strategy, and the prices that prove it.
+/// An optimal strategy, and the dual prices that prove its optimality.
 pub(super) struct Found {
     asked: Vec<(Offer, f64)>,
     pub worth: [f64; 3],
     prices: Prices,
 }
 
-/// A quorum system prepared for a search.
+/// The input to the search for an optimal strategy.
 pub(super) struct Market<'a> {
-    /// The nodes in groups whose members can be exchanged.
+    /// The nodes, partitioned into groups of interchangeable nodes.
     pub groups: Vec<NodeSet>,
     pub costs: &'a [NodeCost],
-    /// The shares of reads and of writes in all requests.
+    /// The fractions of requests that are reads and writes.
     pub shares: [f64; 2],
-    /// For each phase, the sets that may be asked, with the time by which a quorum of each has answered.
+    /// For reads and for writes, a list of latency bounds, each with a BDD of the node sets in which a quorum
+    /// responds within that bound.
     pub offers: [Vec<(f64, Diagram)>; 2],
 }
 
 impl Market<'_> {
-    /// The load of a node of this group if the quorum is asked for every request of its phase.
+    /// Returns the load on each node in `group` if this quorum serves every request of its phase.
     fn load(&self, offer: &Offer, group: usize) -> f64 {
         let members = self.groups[group];
         let asked = offer.quorum.and(members).len() as f64 / members.len() as f64;
@@ -88,8 +91,8 @@ impl Market<'_> {
         self.shares[offer.phase] * offer.latency
     }
 
-    /// The best strategy; `None` if no strategy keeps the limits. The search begins with the `known` offers,
-    /// and adds those that it finds.
+    /// Finds the optimal strategy, or returns `None` if no strategy satisfies the limits. The search starts from
+    /// the `known` quorums and appends those that it generates.
     pub fn best(
         &self,
         least: Measure,
@@ -98,8 +101,8 @@ impl Market<'_> {
     ) -> Result<Option<Found>, Unanswered> {
         let mut roles = [Role::Free; 3];
         if let Some(((measure, limit), others)) = most.split_last() {
-            // If the smallest possible value exceeds the limit, there is no strategy. Otherwise the offers
-            // that reach it give a first strategy.
+            // If even the minimum exceeds the limit, no strategy exists. Otherwise, the quorums that achieve the
+            // minimum form a feasible starting point.
             let Some(found) = self.best(*measure, others, known)? else { return Ok(None) };
             let reached = found.worth[*measure as usize];
             if reached > limit * (1.0 + PROVEN) {
@@ -154,7 +157,7 @@ impl Market<'_> {
             + prices.measure[Latency as usize] * self.latency(offer)
     }
 
-    /// The cheapest quorum of a phase, and its cost.
+    /// Returns the quorum of `phase` with the lowest cost under the dual prices, and that cost.
     fn cheapest(&self, phase: Phase, prices: &Prices) -> (Offer, f64) {
         let mut node_prices = vec![0.0; self.costs.len()];
         for (group, members) in self.groups.iter().enumerate() {
@@ -175,8 +178,8 @@ impl Market<'_> {
         best
     }
 
-    /// The prices at which the cheapest of the known offers cost most. This cost is a lower bound for all
-    /// strategies that use only these offers.
+    /// Solves the dual programme, which finds the prices that maximise the cost of the cheapest known quorums. That
+    /// cost is a lower bound for all strategies that use only these quorums.
     fn bids(&self, known: &[Offer], roles: [Role; 3]) -> Result<Bids, Unanswered> {
         let mut problem = Problem::new(OptimizationDirection::Maximize);
         let cheapest = [READ, WRITE].map(|_| problem.add_var(1.0, (f64::NEG_INFINITY, f64::INFINITY)));
@@ -200,7 +203,7 @@ impl Market<'_> {
         Ok(Bids { solution: solved(problem.solve())?, variables })
     }
 
-    /// The best strategy that uses only the known offers.
+    /// Finds the best strategy that uses only the `known` quorums.
     fn strategy(&self, known: &[Offer], roles: [Role; 3], prices: Prices) -> Result<Found, Unanswered> {
         let mut problem = Problem::new(OptimizationDirection::Minimize);
         let bounds = |role| match role {
@@ -210,7 +213,7 @@ impl Market<'_> {
         let measures =
             roles.map(|role| problem.add_var(f64::from(matches!(role, Role::Least)), bounds(role)));
         let shares: Vec<Variable> = known.iter().map(|_| problem.add_var(0.0, (0.0, 1.0))).collect();
-        // Each measure is at least as large as the value that the offers give.
+        // Each measure's variable is an upper bound on the value that the chosen quorums produce.
         let mut at_most = |measure: Measure, of: &dyn Fn(&Offer) -> f64| {
             let mut sum = LinearExpr::empty();
             sum.add(measures[measure as usize], -1.0);
@@ -246,15 +249,14 @@ impl Market<'_> {
         Ok(Found { asked, worth, prices })
     }
 
-    /// The load as a fraction, if every node has capacity 1.
+    /// Returns the optimal load as an exact fraction, assuming that every node has capacity 1.
     pub fn exact(&self, found: &Found) -> Option<(u64, u64)> {
-        // The solver's numbers are slightly inexact, to a degree that depends on the system. The result
-        // is proven in any case.
+        // The solver's rounding error depends on the system, so try several tolerances. Any result is verified exactly.
         [1e-6, 1e-8, 1e-10].into_iter().find_map(|slack| self.proven(found, slack))
     }
 
-    /// The load as a fraction, if it can be proven with whole numbers: the cheapest quorums at whole prices
-    /// give a lower bound, and no node exceeds it with whole shares.
+    /// Returns the load as a fraction if integer arithmetic can prove it. The cheapest quorums at integer prices
+    /// give a lower bound, and no node may exceed that bound under integer shares.
     fn proven(&self, found: &Found, slack: f64) -> Option<(u64, u64)> {
         let [reads, all] = whole(&[self.shares[READ], 1.0], slack)?[..] else { return None };
         let shares = [reads, all - reads];
@@ -293,7 +295,7 @@ impl Market<'_> {
         proven.then(|| ((floor / common) as u64, (base / common) as u64))
     }
 
-    /// The quorums of a strategy in one phase, each with its share of the requests.
+    /// Expands a solution into the concrete quorums of one phase, each with its fraction of the requests.
     pub fn by_turns(&self, phase: Phase, found: &Found) -> Vec<(NodeSet, f64)> {
         let offers = found.asked.iter().filter(|(offer, _)| offer.phase == phase);
         let mut turns: Vec<(NodeSet, f64)> =
@@ -307,9 +309,9 @@ impl Market<'_> {
         turns
     }
 
-    /// The quorums that an offer stands for, with shares such that all nodes of a group are asked equally
-    /// often. The nodes of each group are put in a line, and nodes at equal distances from a common start are
-    /// selected (systematic sampling, Madow 1949).
+    /// Expands a candidate into concrete quorums, weighted so that all nodes in a group are used equally often. It
+    /// lines up each group's nodes and selects them at equal distances from a common offset (systematic sampling,
+    /// Madow 1949).
     fn turns(&self, quorum: NodeSet, share: f64) -> Vec<(NodeSet, f64)> {
         // The start ranges from 0 to 1. The selected quorum changes only at these values.
         let part = |members: &NodeSet| quorum.and(*members).len() as f64 / members.len() as f64;
@@ -334,15 +336,15 @@ impl Market<'_> {
 }
 
 struct Variables {
-    /// The cost of the cheapest offer of each phase.
+    /// The solver variables for the cost of the cheapest known read quorum and write quorum.
     cheapest: [Variable; 2],
     measures: [Variable; 3],
     nodes: Vec<Variable>,
 }
 
 impl Variables {
-    /// The constraint that the cheapest offer of a phase costs no more than this one, as a sum
-    /// that must be at most 0.
+    /// Builds the constraint that a phase's minimum cost is at most this quorum's cost, as an expression that must
+    /// not exceed 0.
     fn bid(&self, market: &Market, offer: &Offer) -> LinearExpr {
         let mut sum = LinearExpr::empty();
         sum.add(self.cheapest[offer.phase], 1.0);
@@ -355,7 +357,7 @@ impl Variables {
     }
 }
 
-/// The best prices for the offers so far.
+/// The solution of the dual linear programme for the candidate quorums generated so far.
 struct Bids {
     variables: Variables,
     solution: Solution,
@@ -381,7 +383,7 @@ fn solved(outcome: Result<SolveOutcome, microlp::Error>) -> Result<Solution, Una
     outcome.into_solution().map_err(|_| Unanswered::Unproven)
 }
 
-/// Whole numbers in the same proportions as these values, if there are small ones.
+/// Scales the values to small integers with the same ratios, if possible.
 fn whole(values: &[f64], slack: f64) -> Option<Vec<i128>> {
     let mut by = 1.0;
     for value in values {

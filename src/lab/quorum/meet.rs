@@ -1,27 +1,25 @@
-//! Checks whether two quorums that must share a node always do.
+//! Checks whether quorums that must overlap always do.
 
 use super::{Phase, Rule, others};
 use crate::model::{NodeId, NodeSet, Weight};
 use serde::Serialize;
 
-/// The result of checking whether the quorums of two phases meet.
+/// The result of checking whether the quorums of two phases overlap.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Meeting {
-    /// Whether Gifford's arithmetic rule holds: the sum of the two thresholds exceeds the total weight. This
-    /// is sufficient, but not necessary: if it is true, `meets` is true as well, but not the other way round.
-    /// False if votes do not decide.
+    /// Whether the two thresholds add up to more than the total weight (Gifford's rule). This is sufficient for
+    /// `meets`, but not necessary. It is false if a phase uses a quorum expression.
     pub rule_holds: bool,
     /// Whether every quorum of the first phase shares a node with every quorum of the second phase. Also true
     /// if one of the phases has no quorum; see [`Rule::possible`].
     pub meets: bool,
-    /// If they do not meet: a quorum of the first phase and one of the second that share no node. Both are
-    /// minimal with respect to inclusion. The first has the fewest nodes possible, and among those the
-    /// earliest ones; the second is chosen in the same way among the quorums disjoint from the first. A rule
-    /// that is not [`answerable`](super::answerable) may give another pair.
+    /// A pair of disjoint minimal quorums, one from each phase, if there is one. The first is as small as possible,
+    /// with ties broken by lowest node IDs. The second is chosen in the same way among the quorums that are
+    /// disjoint from the first. A rule that is not [`answerable`](super::answerable) may give a different pair.
     pub disjoint: Option<(NodeSet, NodeSet)>,
 }
 
-/// Decides exactly whether the quorums of two phases, which may be the same, always meet.
+/// Determines exactly whether the quorums of two phases always overlap. The phases may be the same.
 ///
 /// A set and its complement are both quorums if the weight of the set lies between the first threshold and
 /// the total minus the second. So the question is whether the weights of some subset add up to a number in
@@ -46,9 +44,8 @@ pub fn meeting(rule: &Rule, a: Phase, b: Phase) -> Meeting {
     Meeting { rule_holds, meets: disjoint.is_none(), disjoint }
 }
 
-/// A quorum of a phase of one rule and a quorum of a phase of another rule that share no node; `None` if
-/// there are none. Such a pair makes it unsafe to change from one rule to the other in a single step.
-/// Both quorums are minimal.
+/// Finds two disjoint minimal quorums, one from phase `a` of `one` and one from phase `b` of `other`. If such a
+/// pair exists, it is unsafe to switch between the two rules in a single step.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, apart};
@@ -69,8 +66,8 @@ pub fn apart(one: &Rule, a: Phase, other: &Rule, b: Phase) -> Option<(NodeSet, N
     if first > one.total() || second > other.total() || first + second > shared {
         return None;
     }
-    // most[i][s]: out of the first i nodes, some are taken, with weight s by the first rule (or at least its
-    // threshold). The entry is the largest weight, by the other rule, that the remaining ones can have.
+    // most[i][s]: choose a subset of the first i nodes whose weight under the first rule is s (capped at its
+    // threshold). The entry is the maximum weight of the unchosen nodes under the second rule.
     let (width, nodes) = (first.0 as usize + 1, one.nodes());
     // Entries that no choice of nodes reaches stay negative.
     const { assert!(super::spec::THRESHOLD_MAX <= i16::MAX as u32, "a total must fit into an entry") };
@@ -107,8 +104,7 @@ pub fn apart(one: &Rule, a: Phase, other: &Rule, b: Phase) -> Option<(NodeSet, N
     Some((lean(one, a, set), lean(other, b, rest)))
 }
 
-/// A minimal quorum within a set that has enough votes. The lightest nodes are removed first, and the last ones
-/// first if they weigh the same.
+/// Shrinks a quorum to a minimal one. The lightest nodes are removed first, with ties broken by highest node ID.
 pub(super) fn lean(rule: &Rule, phase: Phase, mut set: NodeSet) -> NodeSet {
     let mut order: Vec<NodeId> = set.iter().collect();
     order.reverse();

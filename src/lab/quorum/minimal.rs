@@ -1,4 +1,4 @@
-//! The quorums without superfluous nodes: the smallest ones, and all minimal ones.
+//! Lists and counts the smallest quorums, and the minimal quorums, from which no node can be removed.
 
 use super::{Phase, Rule, others};
 use crate::model::{NodeId, NodeSet, Weight};
@@ -11,7 +11,7 @@ pub const MINIMAL_LISTED_MAX: usize = 50_000;
 /// The number of minimal quorums in a phase, and their sizes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MinimalProfile {
-    /// The number of minimal quorums: those that are no quorum without any one of their members.
+    /// The number of minimal quorums. A quorum is minimal if no member can be removed from it.
     pub count: u128,
     /// The number of nodes in the smallest quorum; 0 if there is no quorum.
     pub size_min: u32,
@@ -19,8 +19,8 @@ pub struct MinimalProfile {
     pub size_max: u32,
 }
 
-/// The quorums with the fewest nodes, in lexicographic order, but at most `limit`. This is fast for clusters
-/// of every size, because the search enters no branch without a quorum.
+/// Returns up to `limit` of the quorums with the fewest nodes, in lexicographic order. This is fast for any cluster
+/// size, because the search prunes every branch that has no quorum.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, smallest_quorums};
@@ -45,7 +45,7 @@ struct Smallest<'a> {
     rule: &'a Rule,
     threshold: Weight,
     limit: usize,
-    /// `heaviest[i][k]`: the total weight of the k heaviest nodes out of the i-th and later ones.
+    /// Entry `[i][k]` is the total weight of the k heaviest nodes among those with index i or higher.
     heaviest: Vec<Vec<Weight>>,
     found: Vec<NodeSet>,
 }
@@ -64,7 +64,7 @@ impl<'a> Smallest<'a> {
         Self { rule, threshold, limit, heaviest: heaviest.collect(), found: Vec::new() }
     }
 
-    /// Whether `size` more nodes, out of the i-th and later ones, can raise `sum` to the threshold.
+    /// Whether `size` more nodes, chosen from index `from` onwards, can raise `sum` to the threshold.
     fn reachable(&self, from: usize, size: usize, sum: Weight) -> bool {
         let best = self.heaviest[from].get(size);
         best.is_some_and(|best| sum + *best >= self.threshold)
@@ -91,9 +91,9 @@ impl<'a> Smallest<'a> {
     }
 }
 
-/// All minimal quorums (those that are no quorum without any one of their members), sorted by size and then
-/// in lexicographic order. `None` if there are more than [`MINIMAL_LISTED_MAX`], which is impossible with up
-/// to 15 nodes. [`minimal_profile`] counts them in any case.
+/// Returns all quorums from which no member can be removed, sorted by size and then lexicographically. Returns
+/// `None` if there are more than [`MINIMAL_LISTED_MAX`], which cannot happen with up to 15 nodes.
+/// [`minimal_profile`] can always count them.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, minimal_quorums};
@@ -143,8 +143,8 @@ fn heaviest_first(rule: &Rule) -> Vec<NodeId> {
     nodes
 }
 
-/// A search that adds members from the heaviest to the lightest. A set is minimal exactly if it reaches the
-/// threshold with its last member, which is the lightest one.
+/// A search that adds members from heaviest to lightest. A set is a minimal quorum if and only if it first reaches
+/// the threshold with its last, lightest member.
 struct Minimal<'a> {
     rule: &'a Rule,
     threshold: Weight,
@@ -190,7 +190,7 @@ pub fn minimal_profile(rule: &Rule, phase: Phase) -> MinimalProfile {
         return profile;
     }
     let threshold = rule.threshold(phase).0 as usize;
-    // For each weight s, the sets with this weight out of the nodes handled so far, from the heaviest on.
+    // For each weight, summarise the subsets of the nodes processed so far that have this weight.
     let mut before = vec![Sets::NONE; threshold];
     before[0] = Sets::EMPTY_SET;
     for node in heaviest_first(rule) {
@@ -214,7 +214,7 @@ pub fn minimal_profile(rule: &Rule, phase: Phase) -> MinimalProfile {
     profile
 }
 
-/// The sets of one weight: their number, and their smallest and largest size.
+/// The number of subsets with a given weight, and their minimum and maximum size.
 #[derive(Clone, Copy)]
 struct Sets {
     count: u128,
@@ -226,7 +226,7 @@ impl Sets {
     const NONE: Self = Self { count: 0, least: u8::MAX, most: 0 };
     const EMPTY_SET: Self = Self { count: 1, least: 0, most: 0 };
 
-    /// These sets together with `others`, each of which gets one more member.
+    /// Merges in the sets from `others`, after adding one node to each of them.
     fn or_with_one_more(self, others: Self) -> Self {
         if others.count == 0 {
             return self;

@@ -8,10 +8,9 @@
 //!
 //! # Idea
 //!
-//! Every node has a whole weight from 0 to 255, and every phase has a threshold. A set of nodes is a quorum
-//! of a phase if its weight reaches the threshold ([`Rule`]). All answers are exact, and none enumerates the
-//! 2ⁿ sets of nodes: only the weight of a set matters, so tables of at most 101 × 25,756 entries are enough
-//! for every cluster of up to 101 nodes.
+//! Every node has an integer weight from 0 to 255, and every phase has a threshold. A set of nodes is a quorum of a
+//! phase if its weight reaches the threshold ([`Rule`]). All results are exact, yet none enumerates the 2ⁿ sets of
+//! nodes. Only a set's weight matters, so tables of at most 101 × 25,756 entries suffice for up to 101 nodes.
 //!
 //! | question | function | method |
 //! |---|---|---|
@@ -24,36 +23,35 @@
 //! | does this vote ever matter? | [`power`], [`swings`] | the number of sets by weight, with one node divided out |
 //! | how likely is it that a quorum is up? | [`availability`], [`live_sets_by_size`] | the probability, or number of sets, by weight |
 //!
-//! [`verdict`] collects these answers for a panel.
+//! [`verdict`] collects these results for display in the playground.
 //!
-//! Some quorum systems are not based on votes, such as a grid, a tree or a projective plane. A phase can have
-//! such a rule ([`Rule::with`], [`Expr`]), and a decision diagram answers the same questions about it. `Strategist` finds out
-//! how often each quorum should be asked, for votes and for other rules, by linear programming (feature
-//! `strategies`). [`spec`] reads questions as JSON, and a [`Row`](spec::Row) answers them in JSON.
+//! Some quorum systems, such as grids, trees and projective planes, are not based on votes. A phase can use an
+//! expression for them ([`Rule::with`], [`Expr`]), which is analysed with a decision diagram. For both kinds of
+//! rule, `Strategist` uses linear programming to find how often each quorum should be used (feature `strategies`).
+//! [`spec`] parses JSON queries, and a [`RuleQuery`](spec::RuleQuery) answers them in JSON.
 //!
-//! Larger weights, such as those of validators, are [`Stake`]s. [`small_weights`] looks for a rule with the same
-//! quorums, and a [`Question`](spec::Question) is answered with or without one, for up to 1,000 nodes.
+//! Larger weights, such as those of validators, are [`Stake`]s. [`small_weights`] searches for an equivalent rule
+//! with small weights. A [`QuorumQuery`](spec::QuorumQuery) can be answered even if there is none, for up to 1,000
+//! nodes.
 //!
 //! # What is left out
 //!
-//! A best strategy is computed for one share of reads in all
-//! requests, not for several at once.
+//! An optimal strategy is computed for a single read fraction, not for a distribution of them.
 //!
 //! # References
 //!
 //! - D. K. Gifford, *Weighted Voting for Replicated Data*, SOSP 1979: weights, r + w > votes.
 //! - H. Garcia-Molina and D. Barbara, *How to Assign Votes in a Distributed System*, JACM 1985:
 //!   different votes, same quorums; votes that never matter.
-//! - J. F. Banzhaf, *Weighted Voting Doesn't Work*, Rutgers Law Review 19, 1965: power is swings.
-//! - H. Howard, D. Malkhi, A. Spiegelman, *Flexible Paxos*, OPODIS 2016: only quorums of different
-//!   phases must meet.
+//! - J. F. Banzhaf, *Weighted Voting Doesn't Work*, Rutgers Law Review 19, 1965: voting power, measured in swing votes.
+//! - H. Howard, D. Malkhi, A. Spiegelman, *Flexible Paxos*, OPODIS 2016: only quorums of different phases must overlap.
 //! - M. Whittaker et al., *Read-Write Quorum Systems Made Practical*, PaPoC 2021: rules as expressions, the definitions
 //!   of resilience, load, capacity, network load and latency.
 //! - M. Naor and A. Wool, *The Load, Capacity, and Availability of Quorum Systems*, SIAM Journal on Computing 27, 1998.
 
 mod alive;
 mod count;
-// Only the search for strategies uses all functions of diagrams.
+// Some BDD functions are used only by the strategy search.
 #[cfg_attr(not(feature = "strategies"), allow(dead_code))]
 mod diagram;
 mod expr;

@@ -1,4 +1,4 @@
-//! Answers about quorum rules other than weighted votes, computed from their decision diagrams.
+//! Analyses quorum expressions, as opposed to weighted votes, using their decision diagrams.
 
 use super::diagram::{ALWAYS, Diagram, Root, Table};
 use super::meet::lean;
@@ -8,14 +8,14 @@ use crate::model::{Expr, NODES_MAX, NodeId, NodeSet};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The largest [effort](Table::effort) for a rule that is [`answerable`]. The page waits for it.
+/// The maximum [number of lookups](BddTable::lookup_count) for a rule to count as [`answerable`]. It is low because
+/// the analysis blocks the page.
 const EFFORT_MAX: u64 = 100_000;
 
-/// The number of rules whose answers are kept.
 const KEPT_MAX: usize = 4;
 
-/// The functions that a run needs for such rules. The first download of the page handles only weighted votes;
-/// this code comes with a later part.
+/// The functions that a run needs for quorum expressions. They are loaded lazily, because the playground's initial
+/// download supports only weighted votes.
 struct Answers {
     apart: fn((&Rule, Phase), (&Rule, Phase)) -> Apart,
     meeting: fn(&Rule, Phase, Phase) -> Apart,
@@ -33,7 +33,7 @@ impl Functions for Answers {
 
 static ANSWERS: Late<Answers> = Late::empty();
 
-/// Enables rules other than weighted votes, in a page that is loaded in parts.
+/// Enables quorum expressions. This is needed when the playground's wasm is split into parts.
 pub fn fill() {
     ANSWERS.fill();
 }
@@ -43,19 +43,20 @@ fn all_rules(system: &System) -> [Expr; 3] {
     [reads, writes, system.coterie()]
 }
 
-/// The rules of a system for reads and for writes, and one whose quorums meet all others; `None` before [`fill`].
+/// Returns the quorum expressions of a well-known system for reads, for writes, and for quorums that overlap each
+/// other and both kinds. Returns `None` until [`register_expr_analysis`] has been called.
 #[must_use]
 pub fn rules(system: &System) -> Option<[Expr; 3]> {
     ANSWERS.get().map(|answers| (answers.rules)(system))
 }
 
-/// Whether two phases, each of its own rule, are decided by the same expression or by the same votes.
+/// Whether two phases, possibly of different rules, use the same expression or the same weights and threshold.
 fn same((one, a): (&Rule, Phase), (other, b): (&Rule, Phase)) -> bool {
     let same_votes = || one.weights() == other.weights() && one.threshold(a) == other.threshold(b);
     one.nodes() == other.nodes() && one.other(a) == other.other(b) && (one.other(a).is_some() || same_votes())
 }
 
-/// The diagrams of some phases, each of its own rule, in one table.
+/// Builds a BDD for each pair of a rule and a phase, in one shared table.
 pub(super) fn diagrams(of: &[(&Rule, Phase)]) -> Result<(Table, Vec<Root>), Unanswered> {
     diagrams_within(of, u64::MAX)
 }
@@ -78,23 +79,23 @@ fn diagrams_within(of: &[(&Rule, Phase)], effort_max: u64) -> Result<(Table, Vec
     Ok((table, roots))
 }
 
-/// The diagrams and answers that a [`verdict`](super::verdict()) on a rule needs, worked out in one table.
+/// The BDDs and disjoint quorums that a rule's [`verdict`](super::verdict()) needs, computed in one table.
 struct Analysis {
-    /// The quorums of each phase; `None` if votes decide it.
+    /// The quorums of each phase, or `None` for a phase that uses weights.
     each: Vec<Option<Rc<Diagram>>>,
     /// The sets that are quorums of every phase.
     all: Rc<Diagram>,
-    /// The disjoint quorums for each pair of phases. Pairs that votes decide are not worked out.
+    /// The disjoint quorums for each pair of phases. They are not computed if both phases use weights.
     apart: Vec<Vec<Apart>>,
     effort: u64,
 }
 
-/// The analysis of a rule, or the limit of effort with which it failed.
+/// The analysis of a quorum rule's expressions, or the limit on BDD lookups that the analysis exceeded.
 type Outcome = Result<Rc<Analysis>, u64>;
 
 thread_local! {
-    /// The rules that were analysed last, the latest first. A scenario builds its rule anew for each question, so
-    /// the rule itself cannot keep the analysis.
+    /// The most recently analysed rules, newest first. A rule cannot cache its own analysis, because a scenario
+    /// rebuilds its rule for each query.
     static KEPT: RefCell<Vec<(Rule, Outcome)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -115,7 +116,8 @@ impl Analysis {
         Ok(Self { each: each.collect(), all: diagram(all), apart, effort: table.effort() })
     }
 
-    /// The analysis of a rule; `None` if it takes more effort. The result does not depend on what is kept.
+    /// Returns a rule's analysis, or `None` if it needs more than `effort_max` lookups. The result does not depend
+    /// on the contents of the cache.
     fn of(rule: &Rule, effort_max: u64) -> Option<Rc<Self>> {
         let alike = |known: &Rule| {
             known.phases() == rule.phases() && (0..rule.phases()).all(|own| same((known, own), (rule, own)))
@@ -133,7 +135,8 @@ impl Analysis {
         })
     }
 
-    /// The analysis of a rule's expressions alone, which is the same for all weights. Its other phases have no quorum.
+    /// Analyses only a rule's expressions, so that the result is the same for all weights. Weighted phases are
+    /// treated as having no quorum.
     fn of_expressions(rule: &Rule) -> Option<Rc<Self>> {
         let weightless = Rule::new(&vec![0; rule.nodes()], &vec![1; rule.phases()]);
         Self::of(&weightless.with(rule.others().to_vec()), u64::MAX)
@@ -144,12 +147,12 @@ impl Analysis {
     }
 }
 
-/// Whether the [`verdict`](super::verdict()) on a rule is found quickly enough for a page. The other functions here
-/// go on for much longer, and then treat a system that is too large as if it had no quorums.
+/// Checks that a rule's [`verdict`](super::verdict()) can be computed quickly enough for the playground. The other
+/// functions in this module try for much longer, and then treat an oversized system as having no quorums.
 ///
 /// # Errors
 ///
-/// If the diagrams of the rule take too much work.
+/// Fails if the rule's decision diagrams take too much work to build.
 pub fn answerable(rule: &Rule) -> Result<(), Unanswered> {
     ANSWERS.get().filter(|_| !rule.others().is_empty()).map_or(Ok(()), |answers| (answers.answerable)(rule))
 }
@@ -158,7 +161,7 @@ fn try_all(rule: &Rule) -> Result<(), Unanswered> {
     Analysis::of(rule, EFFORT_MAX).map(drop).ok_or(Unanswered::TooLarge)
 }
 
-/// The sets that are quorums of every phase; `None` if votes decide all phases.
+/// Returns the sets that are quorums of all the given phases, or `None` if all of them use weights.
 pub(super) fn quorums(rule: &Rule, phases: &[Phase]) -> Option<Rc<Diagram>> {
     phases.iter().find(|phase| rule.other(**phase).is_some())?;
     let known = Analysis::of(rule, u64::MAX).and_then(|analysis| match phases {
@@ -174,7 +177,7 @@ pub(super) fn quorums(rule: &Rule, phases: &[Phase]) -> Option<Rc<Diagram>> {
     Some(known.unwrap_or_else(|| Rc::new(all().unwrap_or_else(|_| Diagram::never(rule.nodes())))))
 }
 
-/// The minimal quorums of a phase; `None` if votes decide it.
+/// Returns a phase's minimal quorums, or `None` if the phase uses weights.
 pub(super) fn minimal(rule: &Rule, phase: Phase) -> Option<Diagram> {
     rule.other(phase)?;
     let family = || {
@@ -185,14 +188,15 @@ pub(super) fn minimal(rule: &Rule, phase: Phase) -> Option<Diagram> {
     Some(family().unwrap_or_else(|_| Diagram::never(rule.nodes())))
 }
 
-/// Quorums of two phases that share no node, if there are any. If this cannot be worked out, both sets are
-/// empty: the quorums must not be assumed to meet. The outer `None` means that votes decide both phases.
+/// Finds disjoint quorums of two phases, if there are any. If the analysis fails, it returns two empty sets, so
+/// that the quorums are not assumed to overlap. The outer `None` means that both phases use weights.
 pub(super) fn apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Option<Apart> {
     one.0.other(one.1).or_else(|| other.0.other(other.1))?;
     Some(ANSWERS.get().map_or(UNKNOWN, |answers| (answers.apart)(one, other)))
 }
 
-/// Like [`apart`], for two phases of one rule. If the rule is [`answerable`], the quorums are the smallest and earliest.
+/// Like [`disjoint_across_rules`], but for two phases of one rule. If the rule is [`answerable`], it returns the
+/// smallest quorums, with ties broken by lowest node IDs.
 pub(super) fn meeting(rule: &Rule, a: Phase, b: Phase) -> Option<Apart> {
     rule.other(a).or_else(|| rule.other(b))?;
     Some(ANSWERS.get().map_or(UNKNOWN, |answers| (answers.meeting)(rule, a, b)))
@@ -206,7 +210,8 @@ fn find_meeting(rule: &Rule, a: Phase, b: Phase) -> Apart {
     known.unwrap_or_else(|| find_apart((rule, a), (rule, b)))
 }
 
-/// Builds no diagram of votes, which would grow with the number of nodes times their total weight.
+/// Finds disjoint quorums without building a BDD for a weighted phase, whose size would grow with the number of
+/// nodes times their total weight.
 fn find_apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Apart {
     if other.0.other(other.1).is_none() {
         return apart_from_votes(one, other);
@@ -214,7 +219,8 @@ fn find_apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Apart {
     if one.0.other(one.1).is_none() {
         return apart_from_votes(other, one).map(|(second, first)| (first, second));
     }
-    // A change of weights keeps the expressions, so the first rule often has both phases.
+    // Changing the weights leaves the expressions unchanged, so the first rule's cached analysis often covers both
+    // phases.
     if same((one.0, other.1), other)
         && let Some(known) =
             Analysis::of_expressions(one.0).and_then(|analysis| analysis.apart(one.1, other.1))
@@ -225,13 +231,14 @@ fn find_apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Apart {
     found.unwrap_or(UNKNOWN)
 }
 
-/// A quorum of an expression leaves enough votes to the other nodes exactly if the lightest one does.
+/// Finds disjoint quorums of an expression and a weighted phase. Only the expression's lightest quorum needs
+/// checking, because it leaves the most votes to the other nodes.
 fn apart_from_votes((written, a): (&Rule, Phase), (votes, b): (&Rule, Phase)) -> Apart {
     let Some(quorums) = Analysis::of_expressions(written).and_then(|analysis| analysis.each.get(a)?.clone())
     else {
         return UNKNOWN;
     };
-    // Of equally light quorums the smallest is the cheapest, so it is minimal.
+    // Break ties in weight by size, so that the cheapest quorum is minimal.
     let price = |node| f64::from(votes.weight_of(node).0) * (NODES_MAX + 1) as f64 + 1.0;
     let (_, lightest) = quorums.cheapest(&NodeId::all(written.nodes()).map(price).collect::<Vec<_>>())?;
     let rest = NodeSet::full(votes.nodes()).minus(lightest);

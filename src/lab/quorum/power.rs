@@ -1,4 +1,4 @@
-//! The value of a vote: how often it turns a set into a quorum.
+//! Voting power, which measures how often a node's vote turns a set into a quorum.
 
 use super::{Phase, Rule, WEIGHT_MAX, others};
 
@@ -19,8 +19,8 @@ pub fn power(rule: &Rule, phase: Phase) -> Vec<f64> {
     swings.iter().map(|&own| if all == 0 { 0.0 } else { own as f64 / all as f64 }).collect()
 }
 
-/// Each node's number of swings in a phase: the sets of *other* nodes that are no quorum, but become one
-/// together with it. Exact for up to 101 nodes, as no number exceeds 2¹⁰⁰.
+/// Counts each node's swings in a phase. A swing is a set of *other* nodes that is not a quorum, but becomes one
+/// when the node joins. The counts are exact for up to 101 nodes, because none exceeds 2¹⁰⁰.
 ///
 /// The numbers of sets by weight are the coefficients of the product of (1 + xʷ) over all nodes; dividing by
 /// one factor leaves the sets of the other nodes. So the work is about threshold × nodes.
@@ -55,8 +55,8 @@ pub fn swings(rule: &Rule, phase: Phase) -> Vec<u128> {
     rule.weights().iter().map(swings_of).collect()
 }
 
-/// The number of sets of other nodes that reach the threshold, the last index of `lighter`, only together with
-/// a node of this weight.
+/// Counts the sets of other nodes that become a quorum only when a node of this weight joins. `lighter[s]` is the
+/// number of sets that weigh less than s, for each s up to the threshold.
 fn swings_of_weight(lighter: &[u128], weight: usize) -> u128 {
     if weight == 0 {
         return 0;

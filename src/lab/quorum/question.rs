@@ -1,18 +1,19 @@
-//! Questions whose votes may be stakes, and whose nodes may be more than a [`Rule`] holds.
+//! Queries about quorum systems that may have larger weights or more nodes than a [`Rule`] supports.
 
 use super::report::votes;
 use super::spec::{self, Row, SpecError, error, join, shown};
 use super::{NodeCost, Rule, Stake, Unanswered, Wish, small_weights, stake_report};
 use serde_json::{Map, Value};
 
-/// The largest number of nodes in a `threshold`, `weighted` or `majority` system of a [`Question`].
-// Numbers of sets, up to 2ⁿ, must stay within the range of an `f64`.
+/// The maximum number of nodes in a `threshold`, `weighted` or `majority` system of a [`QuorumQuery`].
+// Counts of sets can reach 2ⁿ, and must stay within the range of an `f64`.
 pub const VOTERS_MAX: usize = 1_000;
 
 /// The largest threshold: the stake of the largest cluster.
 const THRESHOLD_MAX: u128 = VOTERS_MAX as u128 * Stake::MAX.get();
 
-/// A line of any size: all that a [`Row`] takes, and votes up to [`Stake::MAX`] for up to [`VOTERS_MAX`] nodes.
+/// A query about a quorum system. It accepts everything that a [`RuleQuery`] does, plus weights up to
+/// [`Stake::MAX`] for up to [`VOTERS_MAX`] nodes.
 ///
 /// ```
 /// use quorate_lab::quorum::spec::Question;
@@ -32,12 +33,12 @@ enum Kind {
     Other(Row),
 }
 
-/// What a [`Row`] holds, with stakes in place of its rule.
+/// A query about a weighted quorum system whose weights (stakes) may be too large for a [`RuleQuery`].
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Staked {
     asked: Map<String, Value>,
     pub stakes: Vec<Stake>,
-    /// For reads and for writes, at least 1.
+    /// The read and write thresholds, each at least 1.
     pub thresholds: [Stake; 2],
     pub nodes: Vec<String>,
     pub costs: Option<Vec<NodeCost>>,
@@ -45,11 +46,11 @@ pub(super) struct Staked {
 }
 
 impl Question {
-    /// Reads a line; see the [module](super::spec).
+    /// Parses one line of JSON. The [module documentation](super::spec) describes the format.
     ///
     /// # Errors
     ///
-    /// If the line is not JSON or not a valid question. The error names the place and the expected value.
+    /// Fails if the line is not JSON or not a valid query. The error gives the path and the expected value.
     pub fn parse(line: &str) -> Result<Self, SpecError> {
         let fields = spec::line(line)?;
         let (system, path) = spec::system_fields(&fields)?;
@@ -61,13 +62,14 @@ impl Question {
         }))
     }
 
-    /// Answers the question with the fields of [`Row::report`]. `votes`, `total`, `r` and `w` are in the stakes of the
-    /// question, and strings of digits above 2⁵³.
+    /// Answers the query with the fields of [`RuleQuery::report`]. `votes`, `total`, `r` and `w` use the query's
+    /// own stakes, and are strings of digits if they exceed 2⁵³.
     ///
-    /// If there are [`small_weights`] with the same quorums, the report is complete. Otherwise a field that cannot be
-    /// computed exactly with a fixed effort is absent, and `left_out` gives the reason under its name. This can be
-    /// `valid` too, if r + w does not exceed the total. The quorums of a `witness` are then minimal, but need not be
-    /// the smallest. Sizes of smallest quorums, resilience and the nodes that may be down alone are always there.
+    /// If equivalent [`small_weights`] are found, the report is complete. Otherwise, fields that cannot be computed
+    /// exactly within a fixed budget are omitted, and `left_out` maps their names to the reason. Even `valid` can
+    /// be omitted if r + w does not exceed the total. The quorums in `witness` are then minimal, but not
+    /// necessarily the smallest. The smallest quorum sizes, the resilience and the tolerated single-node failures
+    /// are always included.
     ///
     /// # Errors
     ///
@@ -91,7 +93,8 @@ impl Question {
 }
 
 impl Staked {
-    /// Reads the fields of a line whose system, of this kind, is `value` at `path`.
+    /// Parses a query from its JSON fields. `value` is its quorum system, which is of the given `kind` and located
+    /// at `path`.
     pub fn read(
         fields: &Map<String, Value>,
         kind: &str,
@@ -110,14 +113,14 @@ impl Staked {
         Ok(Self { asked, stakes, thresholds, nodes, costs, wish })
     }
 
-    /// The same question about a rule with the same quorums.
+    /// Converts this query to one about `rule`, which must have the same quorums.
     pub fn row(&self, rule: Rule) -> Row {
         let Self { asked, nodes, costs, wish, .. } = self.clone();
         Row { asked, rule, nodes, costs, wish }
     }
 }
 
-/// Turns numbers above 2⁵³ into strings, so that the repeated question is as safe to read as the answer.
+/// Converts numbers above 2⁵³ to strings, so that JSON readers do not round the query that the report echoes.
 fn quote_large(value: &mut Value) {
     match value {
         Value::Array(list) => list.iter_mut().for_each(quote_large),
@@ -131,7 +134,7 @@ fn quote_large(value: &mut Value) {
     }
 }
 
-/// The stakes and thresholds of a system.
+/// Parses a system's stakes and its read and write thresholds.
 fn system(kind: &str, value: &Value, path: &str) -> Result<(Vec<Stake>, [Stake; 2]), SpecError> {
     let fields = spec::object(value, path, spec::fields_of(kind).unwrap_or_default())?;
     let stakes = if kind == "weighted" {
@@ -147,7 +150,8 @@ fn system(kind: &str, value: &Value, path: &str) -> Result<(Vec<Stake>, [Stake; 
         return Err(error(&join(path, "votes"), "at least one vote", "none".to_owned()));
     }
     let up_to = |key, most| stake(fields.get(key), &join(path, key), 1, most);
-    // A threshold above the total leaves no quorum, which the answer reports. A refusal names those that make sense.
+    // A threshold above the total is accepted, and reported as having no quorum. However, error messages suggest
+    // only the useful range.
     let one = |key| up_to(key, THRESHOLD_MAX).or_else(|_| up_to(key, total));
     Ok((stakes, [one("r")?, one("w")?]))
 }
@@ -158,8 +162,8 @@ fn stakes(value: Option<&Value>, path: &str) -> Result<Vec<Stake>, SpecError> {
 }
 
 fn stake(value: Option<&Value>, path: &str, least: u128, most: u128) -> Result<Stake, SpecError> {
-    // A number with a point, with an exponent or beyond 64 bits has been rounded on reading, and nothing tells by how
-    // much.
+    // The JSON parser may have rounded a number that has a decimal point, an exponent or more than 64 bits, by an
+    // unknown amount.
     let exact = value.filter(|value| !value.is_f64()).and_then(Stake::from_json);
     exact.filter(|stake| (least..=most).contains(&stake.get())).ok_or_else(|| {
         let looks_right =

@@ -3,7 +3,7 @@
 use super::Expr;
 use crate::model::{NODES_MAX, NodeId, NodeSet};
 
-/// A well-known quorum system of the nodes from S1 on.
+/// A well-known quorum system over consecutive nodes, starting at S1.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum System {
     /// Nodes in rows: a complete row for reads, and one node of each row for writes.
@@ -13,7 +13,7 @@ pub enum System {
         /// The number of nodes in each row.
         columns: usize,
     },
-    /// A binary tree: a path from the root to a leaf. Paths from both children can replace a node.
+    /// A binary tree in which a quorum is a path from the root to a leaf. Paths from both children can replace a node.
     Tree {
         /// The number of levels.
         levels: usize,
@@ -23,36 +23,38 @@ pub enum System {
         /// The number of groups on each level, down to the nodes.
         branches: Vec<usize>,
     },
-    /// Rows of any widths: a complete row, and one node of each row below it.
+    /// A crumbling wall, which has rows of any width. A quorum is one complete row plus one node from each row
+    /// below it.
     Wall {
         /// The number of nodes in each row.
         rows: Vec<usize>,
     },
-    /// The hub S1 and one other node, or all others.
+    /// A wheel, in which a quorum is either the hub S1 plus one other node, or all nodes except the hub.
     Wheel {
         /// The number of nodes.
         n: usize,
     },
-    /// A line of a projective plane; any two lines meet in one point.
+    /// A projective plane, in which each line is a quorum. Any two lines intersect in one point.
     Plane {
         /// The number of points on a line, less one: 2 or 3.
         order: usize,
     },
-    /// Two sites and a witness: two of these three; a site counts with a majority of its nodes.
+    /// Two sites and a witness node. A quorum needs two of the three, where a site counts if a majority of its
+    /// nodes do.
     Sites {
         /// The number of nodes in each site.
         n: usize,
     },
 }
 
-/// A number that describes a system, or a list of numbers, by its name in documents.
+/// A named parameter of a well-known quorum system, which is either a number or a list of numbers.
 #[derive(Clone, Copy, Debug)]
 pub struct Part {
-    /// The name.
+    /// The parameter's name in JSON.
     pub name: &'static str,
-    /// Whether it is a list.
+    /// Whether the parameter is a list.
     pub is_list: bool,
-    /// The range of each number.
+    /// The inclusive minimum and maximum for the parameter, or for each element if it is a list.
     pub range: (u32, u32),
 }
 
@@ -67,8 +69,7 @@ const fn numbers(name: &'static str) -> Part {
 }
 
 impl System {
-    /// All systems by their names in documents, with the parts that describe them. Readers, writers and schemas
-    /// follow from this table.
+    /// The JSON name and parameters of each system. Parsers, serialisers and schemas are derived from this table.
     pub const KINDS: [(&'static str, &'static [Part]); 7] = [
         ("grid", &[number("rows", 1, MOST), number("columns", 1, MOST)]),
         ("tree", &[number("levels", 1, 6)]),
@@ -79,7 +80,7 @@ impl System {
         ("sites", &[number("n", 1, MOST / 2)]),
     ];
 
-    /// The system with this place in [`System::KINDS`], from its parts in their order.
+    /// Creates the system at index `kind` of [`WellKnownSystem::KINDS`] from its parameter values.
     #[must_use]
     pub fn of(kind: usize, parts: &[Vec<usize>]) -> Self {
         let list = |place: usize| parts.get(place).cloned().unwrap_or_default();
@@ -95,7 +96,8 @@ impl System {
         }
     }
 
-    /// The place in [`System::KINDS`], and the parts: the reverse of [`System::of`].
+    /// Returns the index in [`WellKnownSystem::KINDS`] and the parameter values. This is the inverse of
+    /// [`WellKnownSystem::of`].
     #[must_use]
     pub fn parts(&self) -> (usize, Vec<Vec<usize>>) {
         match self {
@@ -134,7 +136,7 @@ impl System {
         [both.clone(), both]
     }
 
-    /// A rule whose quorums all meet each other, and those of reads and of writes.
+    /// Returns a rule whose quorums overlap each other, as well as all read and write quorums.
     #[must_use]
     pub fn coterie(&self) -> Expr {
         match self {
@@ -171,8 +173,8 @@ impl System {
         }
     }
 
-    /// The systems with this number of nodes. A system is left out if it equals another one, or if a single
-    /// node decides in it.
+    /// Lists the systems with exactly this many nodes, omitting duplicates and systems in which a single node is a
+    /// quorum.
     #[must_use]
     pub fn of_size(nodes: usize) -> Vec<Self> {
         let mut known = Vec::new();
@@ -186,7 +188,7 @@ impl System {
         known.extend([2, 3].map(|order| Self::Plane { order }));
         known.extend((nodes >= 5 && nodes % 2 == 1).then_some(Self::Sites { n: nodes / 2 }));
         known.extend((nodes >= 4).then_some(Self::Wheel { n: nodes }));
-        // Rows that grow by one node each, as far as the nodes suffice.
+        // Make each row one node wider than the last, until the nodes run out.
         let (mut rows, mut left) = (Vec::new(), nodes);
         while left > rows.len() {
             rows.push(rows.len() + 1);
@@ -195,7 +197,7 @@ impl System {
         if let Some(last) = rows.last_mut() {
             *last += left;
         }
-        // Higher ones have too many quorums to be analysed quickly.
+        // Taller walls have too many quorums to analyse quickly.
         known.extend((3..10).contains(&rows.len()).then_some(Self::Wall { rows }));
         known.retain(|system| system.nodes() == nodes && nodes <= NODES_MAX);
         // A tree of two levels is a majority of three.
@@ -204,7 +206,7 @@ impl System {
     }
 }
 
-/// The next `count` nodes, each as a rule.
+/// Returns an expression for each of the next `count` nodes, and advances `from`.
 fn take(from: &mut usize, count: usize) -> Vec<Expr> {
     let first = *from;
     *from += count;
@@ -218,8 +220,8 @@ fn rows(rows: usize, columns: usize) -> Expr {
     Expr::any((0..rows).map(|_| Expr::all(take(&mut next, columns))).collect())
 }
 
-/// The sets that have a complete row and a node of each other row. Such sets meet each other, complete rows,
-/// and sets with a node of each row.
+/// Builds the grid rule that requires a complete row plus one node from each other row. Its quorums overlap each
+/// other and the grid's read and write quorums.
 fn crossing(rows: usize, columns: usize) -> Expr {
     let row = |row: usize| (0..columns).map(move |column| Expr::Node(NodeId::at(row * columns + column)));
     let around = |whole: usize| {

@@ -1,4 +1,4 @@
-//! The facts about a read/write quorum system, as JSON.
+//! Formats the analysis of a read/write quorum system as JSON.
 
 use super::facts::{DOWN, Facts, PhaseFacts, Survived};
 use super::spec::{READ, Row, WRITE};
@@ -14,7 +14,7 @@ pub(super) const PAIRS_NODES_MAX: usize = 20;
 pub(super) const NOT_MEETING: &str = "Not all read quorums intersect all write quorums";
 
 impl Row {
-    /// Answers the question.
+    /// Analyses the quorum system and returns the results as JSON.
     ///
     /// These fields exist for reads and, with corresponding names, for writes: `n_min_read_quorums`,
     /// `min_read_size`, `max_read_size` (in nodes), `min_read_quorums` (sorted by size, then by nodes),
@@ -27,21 +27,21 @@ impl Row {
     /// (null above 20 nodes, or if a list is null); and `quoracle_error`, the message with which quoracle
     /// rejects the system. `valid` means that all reads meet all writes, and that both have quorums.
     ///
-    /// For votes there are also the `votes` of each node, their `total`, the thresholds `r` and `w`, and the
-    /// arithmetic rules: `rule_holds` (r + w exceeds the total), `read_rule_holds` (2r) and
-    /// `write_rule_holds` (2w). For other rules there are `reads` and `writes` in their notation.
+    /// Weighted systems also report each node's `votes`, their `total`, the thresholds `r` and `w`, and whether r +
+    /// w (`rule_holds`), 2r (`read_rule_holds`) and 2w (`write_rule_holds`) exceed the total. Other systems report
+    /// the expressions `reads` and `writes`.
     ///
     /// Sizes and resilience are null if there is no quorum. Lists of more than
     /// [`MINIMAL_LISTED_MAX`](super::MINIMAL_LISTED_MAX) minimal quorums are null. Counts from 2⁶⁴ on, which
     /// do not fit into JSON numbers, are strings of digits.
     ///
-    /// With the feature `strategies`, a valid system also has the values of its best strategies, by the share
-    /// of reads in all requests: `load` and, as a proven fraction, `load_exact`; `network_load_opt`.
-    /// `load_f1_fr0.5` is the load for half reads if any one of the nodes asked may fail; it is null if no
-    /// strategy survives that. With `node_params` there are `het_capacity` (in requests per unit of time),
-    /// `latency_opt_ms`, and `latency_ms_at_1.25x_load_fr0.5_het`: the shortest latency for half reads with a
-    /// load of at most 5/4 of the smallest one. `strategy` answers the requested `strategy`, and is null if
-    /// there is none. Values that would take too long are null, and `no_strategy` gives the reason.
+    /// With the `strategies` feature, a valid system also reports its optimal `load`, `load_exact` (a proven
+    /// fraction) and `network_load_opt` for several read fractions. `load_f1_fr0.5` is the load with 50% reads if
+    /// any one contacted node may fail, or null if no strategy tolerates that. With `node_params`, the report adds
+    /// `het_capacity` (in requests per unit of time), `latency_opt_ms` and `latency_ms_at_1.25x_load_fr0.5_het`,
+    /// which is the lowest latency with 50% reads and at most 5/4 of the optimal load. `strategy` is the requested
+    /// strategy, or null if none exists. Values that would take too long are null, and `no_strategy` gives the
+    /// reason.
     ///
     /// # Errors
     ///
@@ -106,7 +106,7 @@ impl Row {
     }
 }
 
-/// The votes, and the arithmetic rules.
+/// Reports the votes and thresholds, and whether the sums of thresholds exceed the total.
 pub(super) fn votes(stakes: &[Stake], [r, w]: [Stake; 2], names: &[String]) -> Value {
     let total: Stake = stakes.iter().copied().sum();
     let above = |votes: Stake| votes > total;
@@ -153,7 +153,7 @@ fn disjoint_pairs(phases: &[PhaseFacts; 2], nodes: usize) -> Option<u128> {
     (nodes <= PAIRS_NODES_MAX).then(|| count_disjoint(reads, writes, nodes))
 }
 
-/// The number of disjoint pairs of a set from each list, for at most [`PAIRS_NODES_MAX`] nodes.
+/// Counts the disjoint pairs of one set from each list, for at most [`PAIR_COUNTING_NODES_MAX`] nodes.
 pub(super) fn count_disjoint(reads: &[NodeSet], writes: &[NodeSet], nodes: usize) -> u128 {
     // within[set]: the number of minimal write quorums inside the set. For each node, every set that has it
     // adds the number for the set without it.

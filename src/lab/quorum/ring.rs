@@ -1,4 +1,4 @@
-//! The distribution of keys: nodes form a ring, and each key is kept by the next few nodes from its place on.
+//! Key placement. Nodes form a ring, and each key is stored on the first few nodes from its position on the ring.
 
 use super::Rule;
 use crate::model::{Key, NodeId, NodeSet};
@@ -7,17 +7,17 @@ use std::sync::Arc;
 /// The nodes that are responsible for a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Keepers {
-    /// The nodes that keep a copy, in the order of preference.
+    /// The key's replicas, in order of preference.
     pub keepers: Vec<NodeId>,
-    /// All other nodes in the order of the ring. They stand in for keepers that do not answer.
+    /// All other nodes, in ring order. They are fallbacks for replicas that do not respond.
     pub others: Vec<NodeId>,
-    /// The quorum rule for the key: the keepers with their weights, under the cluster's thresholds and written rules.
-    /// If a threshold exceeds their total weight, its phase has no quorum.
+    /// The key's quorum rule, which applies the cluster's thresholds and quorum expressions to the replicas'
+    /// weights. If a threshold exceeds their total weight, its phase has no quorum.
     pub rule: Rule,
 }
 
 impl Keepers {
-    /// The quorum rule for the same keepers after the cluster's weights or thresholds have changed.
+    /// Returns the quorum rule for the same replicas after the cluster's weights or thresholds have changed.
     #[must_use]
     pub fn under(&self, rule: &Rule) -> Rule {
         among(&self.keepers, rule)
@@ -32,7 +32,7 @@ fn among(keepers: &[NodeId], rule: &Rule) -> Rule {
     Rule::new(&weights, &rule.thresholds()).with(rule.others().to_vec())
 }
 
-/// The ring: each node has its place, and so does each key.
+/// A ring that maps each key to its preference list.
 ///
 /// ```
 /// use quorate_lab::model::{Key, NodeId};
@@ -69,7 +69,7 @@ impl Ring {
         Self { lists: lists.collect() }
     }
 
-    /// The same ring, in which these nodes keep every key as well, even if they have no weight.
+    /// Returns a copy of the ring in which the nodes in `more` also store every key, even if they have no weight.
     #[must_use]
     pub fn and(&self, rule: &Rule, more: NodeSet) -> Self {
         let lists = self.lists.iter().map(|list| {

@@ -1,25 +1,26 @@
-//! Small weights that have the same quorums as given stakes.
+//! Finds small weights that produce the same quorums as a set of large stakes.
 
 use super::spec::THRESHOLD_MAX;
 use super::stake::common_divisor;
 use super::{Rule, Stake, WEIGHT_MAX};
 use crate::model::{NODES_MAX, NodeId, NodeSet};
 
-/// The number of table entries after which each of the three searches gives up.
+/// The work limit, in dynamic programming table entries, for each method of finding small weights that are
+/// equivalent to large stakes.
 const EFFORT_MAX: usize = 20_000_000;
 
-/// The number of corrections after which [`Search::correct`] gives up; it never ends if there are no weights.
+/// The maximum number of times that [`WeightSearch::learn_from_counterexamples`] adjusts its candidate weights. It
+/// would otherwise never end if no suitable weights exist.
 const CORRECTIONS_MAX: usize = 5_000;
 
 /// A rule that has exactly the same quorums as these stakes, in each phase. As in [`Rule::new`], a threshold of 0
 /// counts as 1, and one above the total leaves its phase without a quorum.
 ///
-/// Stakes of at most [`WEIGHT_MAX`] are kept. For larger ones the weights are the smallest that a bounded search
-/// finds, which need not be the smallest possible. A result holds for all sets of nodes, not for a sample, and is
-/// the same on every machine.
+/// Stakes up to [`WEIGHT_MAX`] are used unchanged. For larger stakes, the result is the smallest that a bounded
+/// search finds, which may not be optimal. It is verified for all sets of nodes, and is the same on every machine.
 ///
-/// `None` is a proof only if there are more than [`NODES_MAX`] nodes. Otherwise it means that the search gave up,
-/// and weights may still exist. Unrelated stakes of more than about a dozen nodes rarely have any.
+/// Returns `None` if there are more than [`NODES_MAX`] nodes or the search gave up. In the latter case, suitable
+/// weights may still exist, although they rarely do for more than about a dozen unrelated stakes.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, Stake, small_weights};
@@ -38,7 +39,7 @@ pub fn small_weights(stakes: &[Stake], thresholds: &[Stake]) -> Option<Rule> {
             |own: &u128| u32::try_from(*own).ok().filter(|own| *own <= THRESHOLD_MAX).unwrap_or(beyond);
         return Some(Rule::new(&weights, &thresholds.iter().map(kept).collect::<Vec<_>>()));
     }
-    // What a node has beyond the largest threshold decides nothing, and would only spoil the proportions.
+    // Cap each stake at the largest threshold, because any excess has no effect and would distort the ratios.
     let enough = thresholds.iter().copied().max().unwrap_or(0);
     let stakes = stakes.iter().map(|stake| stake.get().min(enough)).collect();
     let mut search = Search { stakes, thresholds, effort: 0, best: None };
@@ -54,18 +55,18 @@ fn fitting(numbers: impl Iterator<Item = u128>) -> Option<Vec<u8>> {
     numbers.map(|number| u8::try_from(number).ok()).collect()
 }
 
-/// The order in which weights are preferred: by the largest, then by the total.
+/// Returns the key by which weights are compared: the largest weight, then the total. Smaller is better.
 fn size(weights: &[u8]) -> (u8, usize) {
     (weights.iter().copied().max().unwrap_or(0), weights.iter().copied().map(usize::from).sum())
 }
 
-/// The proof that some weights are wrong: a quorum that weighs no more than a set that is none.
+/// Proof that candidate weights are wrong, because a quorum weighs no more than a non-quorum.
 struct Counterexample {
     quorum: NodeSet,
     short: NodeSet,
 }
 
-/// Among the sets of one weight, one with the least stake and one with the most.
+/// The sets with the least and the most stake among all sets of a given weight.
 #[derive(Clone, Copy)]
 struct Extremes {
     least: (u128, NodeSet),
@@ -80,7 +81,7 @@ struct Search {
 }
 
 impl Search {
-    /// Tries the stakes without their common divisor.
+    /// Tries the stakes divided by their greatest common divisor.
     fn divide(&mut self) {
         let divisor = common_divisor(&self.stakes);
         if let Some(weights) = fitting(self.stakes.iter().map(|stake| stake / divisor)) {
@@ -88,7 +89,7 @@ impl Search {
         }
     }
 
-    /// Tries rounded proportions, from coarse to fine.
+    /// Tries scaling and rounding the stakes, from coarse to fine.
     fn scale(&mut self) {
         let largest = self.stakes.iter().copied().max().unwrap_or(0).max(1);
         for top in 1..=u128::from(self.top()) {
@@ -120,7 +121,7 @@ impl Search {
         }
     }
 
-    /// Takes votes from all nodes of one stake at a time, for as long as the quorums stay the same.
+    /// Repeatedly decrements the weights of all nodes with the same stake, as long as the quorums stay the same.
     fn lower(&mut self) {
         let mut stakes = self.stakes.clone();
         stakes.sort_unstable();
@@ -143,7 +144,8 @@ impl Search {
         self.best.as_ref().map_or(WEIGHT_MAX, |best| size(best.weights()).0)
     }
 
-    /// Checks weights, and keeps them if they are right and the smallest so far.
+    /// Tests candidate weights, and keeps them if they are correct and the smallest so far. Returns a
+    /// counterexample if they are wrong.
     fn offer(&mut self, weights: &[u8]) -> Option<Counterexample> {
         let by_weight = self.extremes(weights);
         let thresholds: Result<Vec<u32>, _> =
@@ -156,7 +158,8 @@ impl Search {
         thresholds.err()
     }
 
-    /// The extremes for each weight from 0 to the total; `None` where no set has that weight.
+    /// Returns the sets with the least and most stake for each weight from 0 to the total, or `None` where no set
+    /// has that weight.
     fn extremes(&mut self, weights: &[u8]) -> Vec<Option<Extremes>> {
         let mut table = vec![Some(Extremes { least: (0, NodeSet::EMPTY), most: (0, NodeSet::EMPTY) })];
         for ((node, weight), stake) in NodeId::all(weights.len()).zip(weights).zip(&self.stakes) {
@@ -180,7 +183,7 @@ impl Search {
     }
 }
 
-/// The weight that exactly those sets reach whose stake reaches the threshold.
+/// Finds the weight threshold that accepts exactly the same sets as the stake threshold.
 fn separate(by_weight: &[Option<Extremes>], threshold: u128) -> Result<u32, Counterexample> {
     let sets = || by_weight.iter().enumerate().filter_map(|(weight, sets)| Some((weight, sets.as_ref()?)));
     let Some((needed, lightest)) = sets().find(|(_, sets)| sets.most.0 >= threshold) else {

@@ -1,4 +1,4 @@
-//! Questions about quorum systems as JSON, one per line.
+//! Parses JSON queries about quorum systems, one per line.
 //!
 //! A line is a plain specification, or an object with one under `spec`:
 //!
@@ -13,13 +13,13 @@
 //! the votes needed by a read and by a write quorum, at least 1. They may exceed the total; then
 //! there is no such quorum. Votes and thresholds are numbers or strings, in plain digits.
 //!
-//! A [`Question`] takes all of these. A [`Row`] holds a [`Rule`], so it takes only numbers, and at most 101 nodes
-//! with 255 votes each. Systems that are no votes have at most 101 nodes in both.
+//! A [`QuorumQuery`] accepts all of these. A [`RuleQuery`] holds a [`Rule`], so it accepts only numbers, and at
+//! most 101 nodes with 255 votes each. In both, systems that are not based on votes are limited to 101 nodes.
 //!
-//! `expr` is any rule in the notation of quoracle: `a*b` needs both nodes, `a+b` one of them,
-//! `choose(2, a, b, c)` two of the three, `majority(a, b, c)` more than half. Rules can be nested.
-//! `reads=… writes=…` gives the rules of both phases; `dual`, or a missing side, means all sets that meet
-//! every quorum of the other side.
+//! `expr` is any rule in quoracle's notation. `a*b` requires both nodes, `a+b` either node, `choose(2, a, b, c)`
+//! two of the three, and `majority(a, b, c)` more than half. Rules can be nested. `reads=… writes=…` gives the
+//! rules of both phases. A side that is `dual` or missing consists of all sets that overlap every quorum of the
+//! other side.
 //!
 //! There are also specifications for well-known systems:
 //!
@@ -34,12 +34,12 @@
 //! | `{"plane": {"order": 2}}` | a line of the projective plane with 7 points, or with 13 for order 3; any two lines meet in one point |
 //! | `{"sites": {"n": 3}}` | two out of three: a majority of one site, a majority of the other, the witness |
 //!
-//! `nodes` are the names of the nodes; by default those in the rule, in their order, or S1, S2, ….
-//! `node_params` describes nodes by name: `read_capacity` and `write_capacity` (requests per unit of time;
-//! default 1) and `latency_ms` (default 1,000). `strategy` asks for the best strategy: for the share of
-//! `reads` (default ½), with the measure that must be `least` (`load`, `network` or `latency`), limits on the
-//! others under `most` (`{"load": 0.5}`), and the number of `failures` among the nodes asked that it must
-//! survive. Other keys have no effect; [`ignored`] lists them.
+//! `nodes` lists the node names, which default to those in the rule, in order, or to S1, S2 and so on.
+//! `node_params` maps node names to their `read_capacity` and `write_capacity` (requests per unit of time,
+//! default 1) and `latency_ms` (default 1,000). `strategy` requests an optimal strategy. In it, `reads` is the read
+//! fraction (default ½), `least` is the measure to minimise (`load`, `network` or `latency`), `most` limits the
+//! other measures (`{"load": 0.5}`), and `failures` is how many contacted nodes may fail. Other keys have no
+//! effect, and [`ignored_keys`] lists them.
 
 use super::{Expr, Measure, NodeCost, Part, Phase, Rule, System, WEIGHT_MAX, Wish, expr};
 use crate::model::NODES_MAX;
@@ -60,10 +60,10 @@ pub const THRESHOLD_MAX: u32 = NODES_MAX as u32 * WEIGHT_MAX as u32;
 /// The largest capacity or latency of a node, and the largest limit for a strategy.
 const COST_MAX: f64 = 1e9;
 
-/// The reason why a line is not a valid question.
+/// An error in a JSON query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SpecError {
-    /// The place of the mistake, such as `spec.weighted.votes[2]`; empty for the whole line.
+    /// The JSON path of the error, such as `spec.weighted.votes[2]`. It is empty if the error concerns the whole line.
     pub path: String,
     /// The expected value.
     pub expected: String,
@@ -81,7 +81,7 @@ impl fmt::Display for SpecError {
 
 impl std::error::Error for SpecError {}
 
-/// The kinds of specifications besides [`System::KINDS`], each with its fields.
+/// The kinds of quorum system that a JSON query can name besides [`WellKnownSystem::KINDS`], each with its JSON fields.
 const KINDS: [(&str, &[&str]); 4] = [
     ("threshold", &["n", "r", "w"]),
     ("weighted", &["votes", "r", "w"]),
@@ -93,7 +93,7 @@ fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind).chain(System::KINDS.iter().map(|(kind, _)| *kind))
 }
 
-/// The one kind of system among the fields at `path`.
+/// Returns the kind of quorum system that `fields` specifies. There must be exactly one.
 pub(super) fn kind(fields: &Map<String, Value>, path: &str) -> Result<&'static str, SpecError> {
     let given: Vec<&str> = kinds().filter(|kind| fields.contains_key(*kind)).collect();
     let [kind] = given[..] else {
@@ -104,12 +104,12 @@ pub(super) fn kind(fields: &Map<String, Value>, path: &str) -> Result<&'static s
     Ok(kind)
 }
 
-/// The fields of one of [`KINDS`].
+/// Returns the JSON fields of a kind in [`BASIC_SYSTEM_KINDS`].
 pub(super) fn fields_of(kind: &str) -> Option<&'static [&'static str]> {
     KINDS.iter().find(|(name, _)| *name == kind).map(|(_, fields)| *fields)
 }
 
-/// The fields of a line.
+/// Parses a line as a JSON object.
 pub(super) fn line(text: &str) -> Result<Map<String, Value>, SpecError> {
     match serde_json::from_str(text) {
         Ok(Value::Object(fields)) => Ok(fields),
@@ -118,7 +118,8 @@ pub(super) fn line(text: &str) -> Result<Map<String, Value>, SpecError> {
     }
 }
 
-/// The fields among which a line has its system, and their path.
+/// Returns the object that contains the quorum system, and its path. This is the `spec` field if there is one, and
+/// otherwise the line itself.
 pub(super) fn system_fields(
     line: &Map<String, Value>,
 ) -> Result<(&Map<String, Value>, &'static str), SpecError> {
@@ -129,8 +130,8 @@ pub(super) fn system_fields(
     }
 }
 
-/// Reads the quorum system among the fields at `path`, which must contain exactly one of [`kinds`]: a rule with
-/// the phases [`READ`] and [`WRITE`]. The nodes get the given names, or else those of the system.
+/// Parses a quorum system into a rule with the phases [`READ`] and [`WRITE`], and its node names. `fields` must
+/// contain exactly one of the [`system_kind_names`]. If `names` is `None`, the system's own names are used.
 fn read(
     fields: &Map<String, Value>,
     path: &str,
@@ -149,7 +150,7 @@ fn read(
     Ok((rule, names))
 }
 
-/// The names of this many nodes: the given ones, or S1, S2, ….
+/// Checks that there are `count` names, or generates S1, S2 and so on if none are given.
 pub(super) fn names_of(count: usize, names: Option<Vec<String>>) -> Result<Vec<String>, SpecError> {
     let names = names.unwrap_or_else(|| (1..=count).map(|number| format!("S{number}")).collect());
     if names.len() != count {
@@ -162,7 +163,7 @@ fn of_rules(nodes: usize, rules: [Expr; 2]) -> Rule {
     Rule::majority(nodes, 2).with(rules.map(Some).into())
 }
 
-/// A system that is described by numbers.
+/// Parses a system that is described by numeric parameters instead of an expression.
 fn of_kind(kind: &str, value: &Value, path: &str) -> Result<Rule, SpecError> {
     let Some(known) = fields_of(kind) else {
         let system = system(kind, value, path)?;
@@ -200,11 +201,10 @@ fn system(kind: &str, value: &Value, path: &str) -> Result<System, SpecError> {
     if nodes <= NODES_MAX { Ok(system) } else { Err(error(path, &expected, nodes.to_string())) }
 }
 
-/// A question: one line of a file.
+/// A query about a quorum rule, parsed from one line of JSON.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The parts of the line that the answer repeats: `id`, `title`, `kind`, `spec` and
-    /// `node_params`, as far as they exist.
+    /// The input fields that the report echoes, if present: `id`, `title`, `kind`, `spec` and `node_params`.
     pub asked: Map<String, Value>,
     /// The quorum system, with the phases [`READ`] and [`WRITE`].
     pub rule: Rule,
@@ -217,11 +217,11 @@ pub struct Row {
 }
 
 impl Row {
-    /// Reads a line; see the [module](self).
+    /// Parses one line of JSON. The [module documentation](self) describes the format.
     ///
     /// # Errors
     ///
-    /// If the line is not JSON or not a valid question. The error names the place and the expected value.
+    /// Fails if the line is not JSON or not a valid query. The error gives the path and the expected value.
     ///
     /// ```
     /// use quorate_lab::quorum::spec::Row;
@@ -249,14 +249,14 @@ impl Row {
     }
 }
 
-/// The keys of a line that the answer repeats.
+/// The input keys that the report echoes.
 const REPEATED: [&str; 5] = ["id", "title", "kind", "spec", "node_params"];
 
 pub(super) fn repeated(line: &Map<String, Value>) -> Map<String, Value> {
     REPEATED.iter().filter_map(|key| Some(((*key).to_owned(), line.get(*key)?.clone()))).collect()
 }
 
-/// The paths of the keys in a line that [`Row::parse`] does not read.
+/// Returns the paths of the keys in a line that [`RuleQuery::parse`] ignores.
 ///
 /// ```
 /// let line = serde_json::json!({"spec": {"majority": {"n": 3}, "nodes": []}, "id": 1, "stratgy": {}});
@@ -343,25 +343,26 @@ pub(super) fn wish(value: &Value) -> Result<Wish, SpecError> {
     Ok(Wish { reads, least, most, failures })
 }
 
-/// Reads the thresholds for these votes. One above all votes together leaves no quorum, which the answer reports.
+/// Parses the read and write thresholds and builds a rule with these votes. A threshold above the total is
+/// accepted, and reported as having no quorum.
 fn with_thresholds(votes: &[u8], fields: &Map<String, Value>, path: &str) -> Result<Rule, SpecError> {
     if votes.iter().all(|vote| *vote == 0) {
         return Err(error(&join(path, "votes"), "at least one vote", "none".to_owned()));
     }
     let total = votes.iter().copied().map(u32::from).sum();
     let up_to = |key, most| whole(fields.get(key), &join(path, key), 1, most);
-    // A refusal names the thresholds that make sense.
+    // Error messages suggest only the useful range of thresholds.
     let one = |key| up_to(key, THRESHOLD_MAX).or_else(|_| up_to(key, total));
     Ok(Rule::new(votes, &[one("r")?, one("w")?]))
 }
 
-/// Reads a list of whole numbers from `least` to `most`.
+/// Parses a list of integers from `least` to `most`.
 fn list(value: Option<&Value>, path: &str, least: u32, most: u32) -> Result<Vec<u32>, SpecError> {
     let one = |(i, number)| whole(Some(number), &format!("{path}[{i}]"), least, most);
     items(value, path, NODES_MAX)?.iter().enumerate().map(one).collect()
 }
 
-/// The items of a list of 1 to `most` whole numbers.
+/// Returns the items of a JSON array, which must have between 1 and `most` of them.
 pub(super) fn items<'a>(value: Option<&'a Value>, path: &str, most: usize) -> Result<&'a [Value], SpecError> {
     let expected = format!("a list of 1 to {most} whole numbers");
     let Some(Value::Array(list)) = value else {

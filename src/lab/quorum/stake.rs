@@ -5,7 +5,7 @@ use std::fmt;
 use std::iter::Sum;
 use std::ops::Add;
 
-/// The greatest whole number that every reader of JSON keeps exact.
+/// The largest integer that every JSON parser represents exactly.
 const NUMBER_MAX: u128 = 1 << 53;
 
 /// A weight of up to [`Stake::MAX`], or a sum of such weights. All arithmetic on it is exact.
@@ -28,7 +28,7 @@ impl Stake {
         self.0
     }
 
-    /// Reads a whole number, or a text of digits. A number with a fraction or an exponent counts only if it is exact.
+    /// Parses an integer or a string of digits. A floating-point number is accepted only if it is an exact integer.
     #[must_use]
     pub fn from_json(value: &Value) -> Option<Self> {
         if let Some(text) = value.as_str() {
@@ -38,7 +38,7 @@ impl Stake {
         value.as_u64().or_else(|| value.as_f64().filter(is_exact).map(|number| number as u64)).map(Self::from)
     }
 
-    /// The stake as a number, or as a text above 2⁵³.
+    /// Converts to a JSON number, or to a string if the stake exceeds 2⁵³.
     #[must_use]
     pub fn to_json(self) -> Value {
         if self.0 <= NUMBER_MAX { (self.0 as u64).into() } else { self.to_string().into() }

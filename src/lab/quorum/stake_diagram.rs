@@ -1,20 +1,21 @@
-//! The decision diagram of one threshold over stakes, and what can be counted in it.
+//! A binary decision diagram (BDD) for one threshold over stakes, used to count quorums exactly.
 //!
-//! Nodes are asked from the heaviest to the lightest. A state stands for all missing amounts that the remaining nodes
-//! supply in the same ways, so the size depends on how varied the stakes are, not on how large. Unlike
-//! [`diagram`](super::diagram), it is not bound to the size of a [`NodeSet`](crate::model::NodeSet).
+//! The levels are the nodes, from heaviest to lightest. A state represents all amounts of missing stake that the
+//! remaining nodes can supply in the same ways, so the diagram's size depends on how varied the stakes are, not on
+//! how large. Unlike [`bdd`](super::bdd), this is not limited by the capacity of a
+//! [`NodeSet`](crate::model::NodeSet).
 
 use super::count::Count;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The number of states at which a diagram is given up.
+/// The maximum number of vertices (states) in a stake BDD. Construction fails if more are needed.
 const STATES_MAX: usize = 400_000;
 
-/// The number of additions at which counting by size is given up.
+/// The maximum number of additions when counting quorums by size.
 const ADDITIONS_MAX: usize = 2_000_000;
 
-/// The two states that every level has: no quorum can be reached any more, and one has been reached.
+/// The index, in every BDD level, of the terminal state in which the remaining nodes cannot complete a quorum.
 const LOST: usize = 0;
 const WON: usize = 1;
 
@@ -22,14 +23,15 @@ const WON: usize = 1;
 const ENDLESS: i128 = i128::MAX / 2;
 
 pub(super) struct StakeDiagram {
-    /// The nodes in the order in which they are asked.
+    /// The node that each level decides on.
     order: Vec<usize>,
-    /// For each node in that order, the states. Each has a state of the next level without the node, and one with it.
+    /// The states of each level. Each state holds its successors in the next level, first without the level's node
+    /// and then with it.
     levels: Vec<Vec<[usize; 2]>>,
     root: usize,
 }
 
-/// A state, and the missing amounts that it stands for.
+/// A BDD vertex (state), and the range of stake still needed for a quorum that the vertex represents.
 #[derive(Clone, Copy)]
 struct Span {
     state: usize,
@@ -40,13 +42,14 @@ struct Span {
 struct Builder {
     stakes: Vec<i128>,
     levels: Vec<Vec<[usize; 2]>>,
-    /// The spans of each level, by their upper ends.
+    /// For each BDD level, the range of missing stake that each vertex represents, keyed by the range's upper bound.
     spans: Vec<BTreeMap<i128, Span>>,
     room: usize,
 }
 
 impl Builder {
-    /// The state in which `missing` is still needed from this level on, where the nodes have `rest` together.
+    /// Finds or creates the state in which `missing` stake is still needed at `level`. `rest` is the total stake of
+    /// the nodes from that level onwards.
     fn span(&mut self, level: usize, rest: i128, missing: i128) -> Option<Span> {
         if missing <= 0 {
             return Some(Span { state: WON, from: -ENDLESS, to: 0 });
@@ -72,7 +75,7 @@ impl Builder {
 }
 
 impl StakeDiagram {
-    /// The diagram for a threshold of at least 1; `None` if it is too large.
+    /// Builds the diagram for a threshold of at least 1, or returns `None` if it is too large.
     pub fn new(stakes: &[u128], threshold: u128) -> Option<Self> {
         let mut order: Vec<usize> = (0..stakes.len()).collect();
         order.sort_by_key(|node| Reverse(stakes[*node]));
@@ -94,7 +97,7 @@ impl StakeDiagram {
         f64::min(chances[self.root], 1.0)
     }
 
-    /// Each node's share of the swings, as in [`power`](super::power()).
+    /// Returns each node's Banzhaf power index, as in [`power`](super::power()).
     pub fn power(&self) -> Vec<f64> {
         // reached[level][state]: the number of sets of earlier nodes that lead to the state.
         let mut reached = vec![self.start(1.0)];
@@ -123,8 +126,8 @@ impl StakeDiagram {
         swings.iter().map(|own| own / all).collect()
     }
 
-    /// The number of minimal quorums, and the size of the largest. A set is minimal exactly if it reaches the
-    /// threshold with its lightest member, which is asked last.
+    /// Returns the number of minimal quorums and the size of the largest. A set is minimal if and only if it first
+    /// reaches the threshold with its lightest member, which is considered last.
     pub fn minimal_profile(&self) -> (Count, Option<usize>) {
         let mut found = (Count::default(), None);
         let mut sets = self.start((Count::one(), Some(0)));
@@ -142,7 +145,8 @@ impl StakeDiagram {
         found
     }
 
-    /// All minimal quorums, sorted by size and then by nodes. The caller has counted them before.
+    /// Lists all minimal quorums, sorted by size and then by nodes. The caller must first check that there are not
+    /// too many.
     pub fn minimal_quorums(&self) -> Vec<Vec<usize>> {
         let mut found = Vec::new();
         self.extend(0, self.root, &mut Vec::new(), &mut found);
@@ -184,7 +188,7 @@ impl StakeDiagram {
         Some((0..=self.order.len()).map(|size| sets[WON].remove(&size).unwrap_or_default()).collect())
     }
 
-    /// A value for each state of the first level: this one for the root, and nothing for the others.
+    /// Returns a value for each state of the first level: `value` for the root, and the default for the others.
     fn start<T: Clone + Default>(&self, value: T) -> Vec<T> {
         let mut values = vec![T::default(); self.width(0)];
         values[self.root] = value;

@@ -1,4 +1,4 @@
-//! The facts about stakes that no small weights can stand for, as JSON: each one exact, or left out.
+//! The JSON report for stakes that have no equivalent small weights. Each field is either exact or omitted.
 
 use super::count::Count;
 use super::facts::DOWN;
@@ -12,7 +12,7 @@ use crate::model::{NodeId, NodeSet};
 use serde_json::{Map, Value, json};
 use std::cmp::Reverse;
 
-/// The number of names that a list of minimal quorums may hold, so that an answer stays within megabytes.
+/// The maximum number of node names in a list of minimal quorums, which limits a report to megabytes.
 const NAMES_MAX: u64 = 2_000_000;
 
 const UNDECIDED: &str = "the thresholds add up to no more than the total, and the search for two disjoint quorums \
@@ -23,7 +23,6 @@ const TOO_LONG: &str = "the list would be too long";
 /// Two quorums that share no node, if there are any.
 type Apart = Result<Option<[Vec<usize>; 2]>, Undecided>;
 
-/// A report in the making.
 struct Report<'a> {
     names: &'a [String],
     stakes: Vec<u128>,
@@ -32,7 +31,8 @@ struct Report<'a> {
     left_out: Map<String, Value>,
 }
 
-/// The fields that [`Row::report`](super::spec::Row::report) has beside the question and its votes, or `left_out`.
+/// Computes the fields of [`RuleQuery::report`](super::spec::RuleQuery::report), except the echoed query and its
+/// votes. Fields that cannot be computed are listed in `left_out`.
 pub(super) fn report(question: &Staked) -> Map<String, Value> {
     let stakes: Vec<u128> = question.stakes.iter().map(|stake| stake.get()).collect();
     let (names, total) = (&question.nodes[..], stakes.iter().sum());
@@ -72,7 +72,7 @@ impl Report<'_> {
         nodes.iter().map(|node| self.names[*node].as_str()).collect()
     }
 
-    /// The smallest number of nodes that have this much together; `None` if all of them have less.
+    /// Returns the minimum number of nodes whose stakes reach `amount`, or `None` if the total stake is less.
     fn fewest(&self, amount: u128) -> Option<usize> {
         let mut stakes = self.stakes.clone();
         stakes.sort_unstable_by_key(|stake| Reverse(*stake));
@@ -93,7 +93,7 @@ impl Report<'_> {
         self.tell(&format!("{prefix}survives_single"), Ok(self.named(&single)));
     }
 
-    /// Tells `availability` and `power`, which hold both phases.
+    /// Adds the `availability` and `power` fields, each of which covers both phases.
     fn chances(&mut self, diagrams: [Option<&StakeDiagram>; 2], stricter: usize, are_equal: bool) {
         let both = diagrams[READ].zip(diagrams[WRITE]).ok_or(TOO_VARIED);
         let availability = both.map(|(read, write)| {
@@ -112,7 +112,7 @@ impl Report<'_> {
         self.tell("power", power);
     }
 
-    /// Tells the fields of the phases with this threshold, and returns their minimal quorums if those are listed.
+    /// Adds the fields of the phases with this threshold, and returns their minimal quorums if the report lists them.
     fn phase(
         &mut self,
         names: &[&str],
@@ -166,7 +166,8 @@ impl Report<'_> {
         }
     }
 
-    /// A set and the rest are both quorums if the set has from the first threshold to the total less the second.
+    /// Searches for two disjoint quorums. A set and its complement are both quorums if the set's stake is between
+    /// `first` and the total minus `second`.
     fn apart(&self, first: u128, second: u128) -> Apart {
         let Some(most) = self.total.checked_sub(second) else { return Ok(None) };
         Ok(subset_sum::within(&self.stakes, first, most)?.map(|one| {
@@ -175,7 +176,7 @@ impl Report<'_> {
         }))
     }
 
-    /// A minimal quorum within a quorum: its heaviest members, up to the one that reaches the threshold.
+    /// Shrinks a quorum to a minimal one by keeping its heaviest members until they reach the threshold.
     fn minimal_within(&self, mut nodes: Vec<usize>, threshold: u128) -> Vec<usize> {
         nodes.sort_by_key(|node| (Reverse(self.stakes[*node]), *node));
         let mut sum = 0;
@@ -188,7 +189,7 @@ impl Report<'_> {
         nodes
     }
 
-    /// Tells the values of the best strategies, for the rule that lists the minimal quorums.
+    /// Adds the metrics of the optimal strategies, using an expression that lists the minimal quorums.
     #[cfg(feature = "strategies")]
     fn strategies(&mut self, question: &Staked, minimal: Option<&[Vec<Vec<usize>>; 2]>) {
         use super::{Expr, Rule};

@@ -1,8 +1,8 @@
-//! The probability that a read misses the latest write, if quorums need not meet.
+//! The probability that a read misses the latest write when quorums do not have to overlap.
 
-/// The probability that `read` nodes, chosen at random, include none of the `write` nodes, also chosen at
-/// random, that have the latest write: C(N − W, R) / C(N, R). Its k-th power is the probability of missing
-/// the last k writes (Bailis and others 2012, §3.1: partial quorums that do not expand).
+/// Returns the probability that `read` random nodes include none of the `write` random nodes that have the latest
+/// write, which is C(N − W, R) / C(N, R). Its k-th power is the probability of missing the last k writes (Bailis et
+/// al. 2012, §3.1, non-expanding partial quorums).
 ///
 /// ```
 /// use quorate_lab::quorum::missed;

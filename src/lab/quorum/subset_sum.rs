@@ -1,26 +1,26 @@
-//! Finds nodes whose stakes add up to a number in a range, which decides whether two quorums can miss each other.
+//! Finds nodes whose total stake lies in a range, which determines whether two quorums can be disjoint.
 //!
-//! The problem is NP-complete, so the search may give up. It meets in the middle: a table says which sums the light
-//! nodes can complete, and a depth-first search chooses among the heavy ones.
+//! The problem is NP-complete, so the search may give up. It is a meet-in-the-middle search, in which a table lists
+//! the sums that the light nodes can supply and a depth-first search chooses among the heavy nodes.
 
 use super::stake::common_divisor;
 
-/// The number of ranges in the table, at 32 bytes each.
+/// The maximum number of ranges in the table of sums that the lightest stakes can reach. Each range takes 32 bytes.
 const RANGES_MAX: usize = 1 << 20;
 
-/// The number of choices among the heavy nodes after which the search gives up.
+/// The maximum number of backtracking steps over the largest stakes, after which the subset sum search gives up.
 const STEPS_MAX: usize = 1 << 20;
 
-/// The search gave up: there may be such nodes or not.
+/// The search reached its step limit, so it is unknown whether a subset exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Undecided;
 
-/// The places of some stakes whose sum is from `least` to `most`, or `None` if there are none.
+/// Returns the indices of some stakes whose sum is between `least` and `most`, or `None` if there are none.
 pub(super) fn within(stakes: &[u128], least: u128, most: u128) -> Result<Option<Vec<usize>>, Undecided> {
     within_table(stakes, least, most, RANGES_MAX)
 }
 
-/// [`within`], with a table of at most this many ranges.
+/// Like [`find_subset`], but limits the table to `ranges_max` ranges.
 pub(super) fn within_table(
     stakes: &[u128],
     least: u128,
@@ -69,18 +69,19 @@ fn with_stake(ranges: &[(i128, i128)], stake: i128) -> Vec<(i128, i128)> {
 }
 
 struct Search {
-    /// From the lightest to the heaviest.
+    /// The stakes in ascending order.
     stakes: Vec<i128>,
-    /// `table[k]`: the amounts that some of the k lightest nodes fill, up to the slack, as sorted ranges.
+    /// Entry k lists, as sorted ranges, the amounts that a subset of the k lightest nodes can supply to within `slack`.
     table: Vec<Vec<(i128, i128)>>,
-    /// How much of the amount may stay unfilled.
+    /// How far a subset's sum may fall short of the target amount.
     slack: i128,
     steps: usize,
     chosen: Vec<usize>,
 }
 
 impl Search {
-    /// Whether some of the lightest `nodes`, which have `total` together, fill the amount. If so, they are chosen.
+    /// Whether a subset of the `nodes` lightest nodes, whose stakes add up to `total`, can supply `amount`. If so,
+    /// that subset is added to `chosen_nodes`.
     fn choose(&mut self, nodes: usize, total: i128, amount: i128) -> Result<bool, Undecided> {
         if amount < 0 || amount > total + self.slack {
             return Ok(false);

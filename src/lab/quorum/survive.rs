@@ -1,4 +1,4 @@
-//! The crashes after which there is still a quorum.
+//! Computes which crashes a quorum rule tolerates.
 
 use super::alive::strictest;
 use super::{Phase, Rule, others};
@@ -11,12 +11,12 @@ pub struct Survival {
     /// Whether there is a quorum of every phase while all nodes are up. If not, no crash is survived, and the
     /// other fields are 0 or empty.
     pub available: bool,
-    /// The resilience: the largest number of nodes that may be down together, whichever they are.
+    /// The resilience, which is the number of arbitrary nodes that can be down at the same time.
     pub any: u32,
-    /// The nodes that may be down alone.
+    /// The nodes whose individual failure is tolerated.
     pub single: NodeSet,
-    /// A largest set of nodes that may be down together: the lightest ones, and the
-    /// earlier ones among equals.
+    /// A largest set of nodes that can be down at the same time. It consists of the lightest nodes, with ties
+    /// broken by lowest ID.
     pub largest: NodeSet,
 }
 
@@ -49,7 +49,7 @@ pub fn survival(rule: &Rule, phases: &[Phase]) -> Survival {
     survival_by_votes(rule, phases)
 }
 
-/// The same by the weights and thresholds alone, which needs no decision diagram.
+/// Like `survival`, but uses only weights and thresholds, so it needs no decision diagram.
 #[doc(hidden)]
 #[must_use]
 pub fn survival_by_votes(rule: &Rule, phases: &[Phase]) -> Survival {

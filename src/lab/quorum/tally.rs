@@ -1,4 +1,4 @@
-//! The votes in one phase, counted in one place for all protocols.
+//! Vote counting for one phase, shared by all protocols.
 
 use super::{Phase, Rule};
 use crate::model::{NodeId, NodeSet};
@@ -23,19 +23,19 @@ pub struct Tally {
     no: NodeSet,
 }
 
-/// The effect of an answer. A tally returns `Won` or `Lost` only once, and `Pending` afterwards.
+/// The result of recording a vote. A tally returns `Won` or `Lost` only once, and `Pending` afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Standing {
     /// No change: the vote is still open, or was decided before.
     Pending,
-    /// With this answer, the nodes that agree have become a quorum.
+    /// This vote completed a quorum.
     Won,
-    /// With this answer, it has become impossible that a quorum agrees.
+    /// This vote made a quorum impossible.
     Lost,
 }
 
 impl Tally {
-    /// A tally without answers. A phase beyond 255 never has a quorum.
+    /// Creates an empty tally. A phase above 255 never has a quorum.
     #[must_use]
     pub fn new(phase: Phase) -> Self {
         let phase = u8::try_from(phase).unwrap_or(u8::MAX);

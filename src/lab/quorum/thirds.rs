@@ -1,34 +1,39 @@
-//! Who can halt a cluster by staying silent, and who can fork it by lying.
+//! Finds the nodes that can halt a cluster by staying silent, and those that can fork it by lying.
 //!
-//! Liars can fork if two quorums share only them: the honest nodes then fall into two sides, each of which is a quorum
-//! with the liars. Only weights and thresholds count here, no written rules.
+//! Byzantine nodes can cause a fork if two quorums overlap only in them. The honest nodes then split into two
+//! sides, each of which forms a quorum with the Byzantine nodes. This module uses only weights and thresholds, and
+//! ignores quorum expressions.
 
 use super::{Phase, Rule, subset_sum};
 use crate::model::{NodeId, NodeSet, Weight};
 
-/// The most nodes for which all sets are tried.
+/// The maximum number of nodes for which all subsets are tried.
 const EXACT_MAX: usize = 20;
 
-/// The sets that can halt or fork a cluster.
+/// The lightest sets of faulty nodes that can halt a cluster by staying silent, or fork it by lying.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Thirds {
-    /// The lightest nodes without which some phase has no quorum; the fewest unless [`Self::is_exact`].
+    /// The lightest set of nodes whose absence leaves some phase without a quorum. If [`Self::is_exact`] is false,
+    /// it is the smallest such set instead.
     pub halt: NodeSet,
-    /// The lightest nodes that can make two honest ones disagree; `None` if there are none, or unless [`Self::is_exact`].
+    /// The lightest set of nodes that can make two honest nodes disagree. It is `None` if there is no such set, or
+    /// if [`Self::is_exact`] is false.
     pub fork: Option<NodeSet>,
-    /// The weight that two quorums share at least, 2q − T. No lighter set can fork.
+    /// The minimum weight that two quorums share, which is twice the threshold minus the total. No lighter set can
+    /// cause a fork.
     pub shared: Weight,
     /// Whether the cluster is small enough for the lightest sets to be found.
     pub is_exact: bool,
 }
 
-/// The weight that a quorum of a phase can do without; `None` if there is no quorum.
+/// Returns the total weight minus the phase's threshold, or `None` if there is no quorum.
 fn spare(rule: &Rule, phase: Phase) -> Option<u32> {
     rule.total().0.checked_sub(rule.threshold(phase).0)
 }
 
-/// Finds who can halt or fork. `must_meet` has the pairs of phases whose quorums must share an honest node.
+/// Finds the sets that can halt or fork the cluster. `must_meet` lists the pairs of phases whose quorums must share
+/// an honest node.
 ///
 /// ```
 /// use quorate_lab::model::NodeSet;
@@ -65,7 +70,8 @@ pub fn thirds(rule: &Rule, must_meet: &[(Phase, Phase)]) -> Thirds {
     }
 }
 
-/// Two sides, each with an honest node, that are both quorums with these liars; `None` if the liars cannot fork.
+/// Splits the honest nodes into two non-empty sides that each form a quorum with the given Byzantine nodes. Returns
+/// `None` if those nodes cannot cause a fork.
 #[must_use]
 pub fn fork_sides(rule: &Rule, must_meet: &[(Phase, Phase)], liars: NodeSet) -> Option<[NodeSet; 2]> {
     let honest = NodeSet::full(rule.originals()).minus(liars);
@@ -85,7 +91,7 @@ pub fn fork_sides(rule: &Rule, must_meet: &[(Phase, Phase)], liars: NodeSet) -> 
     })
 }
 
-/// All sets of a few nodes, as bits.
+/// The weight of every subset of a small cluster, indexed by bit mask.
 struct Sets {
     all: u32,
     weights: Vec<u16>,

@@ -1,4 +1,4 @@
-//! All facts about a quorum rule that a panel shows.
+//! The analysis of a quorum rule that the playground displays.
 
 use super::{Meeting, Phase, Rule, Survival, meeting, power, smallest_quorums, survival};
 use crate::model::{NodeId, NodeSet, Weight};
@@ -7,33 +7,33 @@ use serde::Serialize;
 /// The largest number of quorums in [`PhaseVerdict::smallest`].
 pub const SMALLEST_SHOWN_MAX: usize = 20;
 
-/// The facts about a quorum rule. Only [`availability`](super::availability) is missing, because it depends
-/// on how likely a node is up.
+/// The full analysis of a quorum rule. It omits only [`availability`](super::availability), which depends on the
+/// probability that a node is up.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Verdict {
-    /// The pairs of phases that must meet, in the given order.
+    /// The result for each pair of phases whose quorums must overlap, in the given order.
     pub meetings: Vec<MustMeet>,
     /// The crashes after which there is still a quorum of every phase.
     pub survival: Survival,
-    /// The facts about each phase.
+    /// The analysis of each phase.
     pub phases: Vec<PhaseVerdict>,
 }
 
-/// Two phases whose quorums must meet, with the result of checking this.
+/// Two phases whose quorums must overlap, and whether they do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MustMeet {
     /// The first phase.
     pub a: Phase,
     /// The second phase; it may be the same one.
     pub b: Phase,
-    /// Whether their quorums meet.
+    /// Whether the two phases' quorums always overlap.
     pub meeting: Meeting,
 }
 
-/// The facts about a quorum rule in one phase.
+/// The analysis of one phase of a quorum rule.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct PhaseVerdict {
-    /// The weight that a quorum needs; without votes, the number of nodes of the smallest one.
+    /// The weight that a quorum needs or, for a quorum expression, the size of the smallest quorum.
     pub threshold: Weight,
     /// Whether there is any quorum.
     pub possible: bool,
@@ -41,16 +41,16 @@ pub struct PhaseVerdict {
     pub survival: Survival,
     /// The quorums with the fewest nodes in lexicographic order, at most [`SMALLEST_SHOWN_MAX`].
     pub smallest: Vec<NodeSet>,
-    /// Whether there are more quorums of that size.
+    /// Whether there are more minimum-size quorums than `smallest` lists.
     pub smallest_more: bool,
     /// Each node's share of the power, adding up to 1; see [`power`].
     pub power: Vec<f64>,
-    /// The nodes that never matter: no set of others becomes a quorum through them.
+    /// The nodes whose votes never matter, because they never turn a set into a quorum.
     pub idle: NodeSet,
 }
 
-/// Collects all facts about a rule. `must_meet` has the pairs of phases whose quorums must meet in the
-/// protocol; a phase may be paired with itself.
+/// Analyses a quorum rule. `must_meet` lists the pairs of phases whose quorums must overlap. A phase may be paired
+/// with itself.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, verdict};
@@ -88,7 +88,7 @@ fn phase_verdict(rule: &Rule, phase: Phase) -> PhaseVerdict {
 }
 
 impl Verdict {
-    /// Whether all quorums that must meet do so.
+    /// Whether all quorums that must overlap do so.
     #[must_use]
     pub fn is_safe(&self) -> bool {
         self.meetings.iter().all(|pair| pair.meeting.meets)

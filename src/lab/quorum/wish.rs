@@ -1,14 +1,14 @@
-//! The requirements on a strategy and the abilities of the nodes: the input of
-//! [`Strategist`](super::Strategist).
+//! The inputs of [`StrategyOptimizer`](super::StrategyOptimizer): the requirements for a strategy, and the nodes'
+//! capacities and latencies.
 
 /// The capacity and latency of a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NodeCost {
-    /// The number of reads that it can answer in a unit of time if it does nothing else.
+    /// The number of reads that the node can serve per unit of time if it does nothing else.
     pub read_capacity: f64,
-    /// The number of writes that it can answer in a unit of time if it does nothing else.
+    /// The number of writes that the node can serve per unit of time if it does nothing else.
     pub write_capacity: f64,
-    /// The time that it takes to answer.
+    /// The node's response time.
     pub latency: f64,
 }
 
@@ -18,33 +18,33 @@ impl Default for NodeCost {
     }
 }
 
-/// A measure for strategies; smaller values are better.
+/// A cost metric for a strategy that chooses quorums. Smaller values are better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Measure {
     /// The share of its time that the busiest node spends on each request. The capacity
     /// of a system is 1 / load.
     Load,
-    /// The average number of nodes asked for a request.
+    /// The average number of nodes contacted per request.
     Network,
     /// The average time until a quorum has answered.
     Latency,
 }
 
-/// The requirements on a strategy.
+/// The objective and constraints of a search for an optimal strategy.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wish {
-    /// The share of reads in all requests, from 0 to 1.
+    /// The fraction of requests that are reads, from 0 to 1.
     pub reads: f64,
     /// The measure to be minimised.
     pub least: Measure,
-    /// The limits for other measures.
+    /// Upper bounds on the metrics that are not being minimised, such as a maximum load.
     pub most: Vec<(Measure, f64)>,
-    /// The number of nodes that may fail among those asked, whichever they are, with a quorum left.
+    /// The number of arbitrary failures among the contacted nodes that must still leave a quorum.
     pub failures: u32,
 }
 
 impl Wish {
-    /// A wish to minimise this measure for a share of reads, without limits.
+    /// Creates a request to minimise a measure for the given read fraction, without constraints.
     #[must_use]
     pub fn least(least: Measure, reads: f64) -> Self {
         Self { reads, least, most: Vec::new(), failures: 0 }

@@ -1,23 +1,24 @@
-//! The values of a quorum system's best strategies, as JSON.
+//! Reports the load, capacity and latency of a quorum system's optimal strategies as JSON.
 
 use super::report::named;
 use super::spec::Row;
 use super::{Measure, NodeCost, Strategist, Strategy, Unanswered, Wish};
 use serde_json::{Map, Value, json};
 
-/// The names of the fields, by what the question must hold for them.
+/// The JSON report fields for the load metrics that assume identical nodes.
 const OF_EQUAL_NODES: [&str; 4] = ["load", "load_exact", "load_f1_fr0.5", "network_load_opt"];
 const OF_THESE_NODES: [&str; 3] = ["het_capacity", "latency_opt_ms", "latency_ms_at_1.25x_load_fr0.5_het"];
 const OF_WISH: &str = "strategy";
 
-/// The shares of reads for which the load is reported, each with its text.
+/// The read fractions for which the load is reported, each with its JSON key.
 const READS: [(&str, f64); 6] =
     [("0.0", 0.0), ("0.25", 0.25), ("0.5", 0.5), ("0.75", 0.75), ("0.9", 0.9), ("1.0", 1.0)];
 
-/// The shares of reads for which messages and latency are reported.
+/// The read fractions for which network load and latency are reported.
 const FEW_READS: [(&str, f64); 3] = [("0.0", 0.0), ("0.5", 0.5), ("1.0", 1.0)];
 
-/// The fields of [`Row::strategies`], for a question with or without costs and a wish.
+/// Returns the fields that [`RuleQuery::strategy_report`] produces, depending on whether the query has node costs
+/// and requests a strategy.
 pub(super) fn fields(has_costs: bool, has_wish: bool) -> impl Iterator<Item = &'static str> {
     let of_costs = OF_THESE_NODES.into_iter().filter(move |_| has_costs);
     OF_EQUAL_NODES.into_iter().chain(of_costs).chain(has_wish.then_some(OF_WISH))
@@ -59,15 +60,15 @@ impl Row {
     }
 }
 
-/// Asks for one strategy after another, and remembers the reason if one was not found.
+/// Runs a series of strategy searches, and remembers the error if one fails.
 struct Asker {
     strategist: Result<Strategist, Unanswered>,
     unanswered: Option<Unanswered>,
 }
 
 impl Asker {
-    /// The best strategy for a wish; `None` if there is none, or no answer. After a missing answer, all later
-    /// questions return `None` as well.
+    /// Returns the optimal strategy, or `None` if there is none or the search fails. After a failure, all later
+    /// calls also return `None`.
     fn best(&mut self, wish: &Wish) -> Option<Strategy> {
         let best = self.strategist.as_mut().map_err(|why| *why).and_then(|strategist| strategist.best(wish));
         best.unwrap_or_else(|why| {
@@ -77,14 +78,14 @@ impl Asker {
         })
     }
 
-    /// The best strategy for each of these shares of reads.
+    /// Finds the optimal strategy for each read fraction.
     fn by_reads(&mut self, reads: &[(&str, f64)], least: Measure) -> ByReads {
         let best =
             reads.iter().map(|(key, reads)| ((*key).to_owned(), self.best(&Wish::least(least, *reads))));
         ByReads(best.collect())
     }
 
-    /// The values that do not depend on the abilities of the nodes.
+    /// Computes the report's load and network load fields, assuming that all nodes have the same capacity.
     fn of_equal_nodes(&mut self) -> Map<String, Value> {
         let network = self.by_reads(&FEW_READS, Measure::Network);
         let loads = self.by_reads(&READS, Measure::Load);
@@ -98,7 +99,7 @@ impl Asker {
         ])
     }
 
-    /// The values that depend on the capacities and latencies of the nodes.
+    /// Computes the fields that depend on the nodes' capacities and latencies.
     fn of_these_nodes(&mut self) -> Map<String, Value> {
         let loads = self.by_reads(&READS, Measure::Load);
         let latencies = self.by_reads(&FEW_READS, Measure::Latency);
@@ -118,7 +119,7 @@ impl Asker {
 struct ByReads(Vec<(String, Option<Strategy>)>);
 
 impl ByReads {
-    /// A figure of each strategy; null if there is no strategy.
+    /// Maps each read fraction to one metric of its strategy, or to null if there is no strategy.
     fn told(&self, figure: impl Fn(&Strategy) -> Value) -> Value {
         let one = |(key, best): &(String, Option<Strategy>)| {
             (key.clone(), best.as_ref().map(&figure).unwrap_or_default())
@@ -133,7 +134,7 @@ fn rounded(value: f64, digits: usize) -> f64 {
     if value < 1.0 { value } else { format!("{value:.digits$}").parse().unwrap_or(value) }
 }
 
-/// Rounds a latency, which is a whole number of microseconds.
+/// Rounds a latency in ms, first to whole microseconds and then for display.
 fn milliseconds(value: f64) -> f64 {
     rounded((value * 1e3).round() / 1e3, 2)
 }

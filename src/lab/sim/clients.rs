@@ -15,10 +15,10 @@ pub enum Asks {
     /// Reads, writes, and compare-and-sets of registers.
     #[default]
     Registers,
-    /// Operations on registers in which a read names a version of the whole store: the number of changes that
-    /// the client knows to be done.
+    /// Register operations with snapshot reads. Each read uses the store version that equals the number of the
+    /// client's acknowledged writes.
     Versions,
-    /// Locks: acquires one, and releases it with the next request for it.
+    /// Lock operations. The client alternately acquires and releases each lock.
     Locks,
     /// Files and directories: creates, writes, moves, removes and lists them.
     Tree,
@@ -27,52 +27,52 @@ pub enum Asks {
 }
 
 impl Asks {
-    /// All kinds.
+    /// All workload kinds.
     pub const ALL: [Self; 5] = [Self::Registers, Self::Versions, Self::Locks, Self::Tree, Self::Pairs];
 }
 
 /// The behaviour of a client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientPlan {
-    /// The time of its first request.
+    /// The time of the client's first request.
     pub start: Time,
-    /// The total number of its requests; `None` if there is no limit.
+    /// The total number of requests, or `None` for no limit.
     pub limit: Option<u32>,
-    /// The times of its further requests.
+    /// The timing of the client's requests after its first one.
     pub pace: Pace,
-    /// Whether it makes a request each time one of the client before it in the list is over, instead of one
-    /// of its
-    /// own; its rest comes in between. The first client comes after the last, and makes its first request at
-    /// its
-    /// start. Open-loop clients ignore this.
+    /// Whether the client takes turns with the others. If so, it sends a request, after its think time, whenever
+    /// the previous client in the list completes one. The first client follows the last, and sends its first
+    /// request at its start time. Open-loop clients ignore this.
     pub in_turn: bool,
-    /// The node it asks first. `None`: a random one first, then the one that answered last.
+    /// The node that the client contacts first. If it is `None`, the client starts with a random node and then uses
+    /// whichever node replied last.
     pub target: Option<NodeId>,
-    /// Whether it is located at its `target`. It then reaches the other nodes over that node's links, so that
-    /// it is slowed down and cut off like that node. Otherwise it is near to every node.
+    /// Whether the client is co-located with its `target`. If so, it reaches other nodes over that node's links,
+    /// and shares their delays and partitions. Otherwise, it can reach every node directly.
     pub local: bool,
-    /// The kind of operations that it requests.
+    /// The kind of operations that the client requests.
     pub asks: Asks,
     /// The percentage of requests that read.
     pub reads: u8,
     /// The percentage of requests that compare and set.
     pub cas: u8,
-    /// The first of the keys that it uses.
+    /// The first key that the client uses.
     pub key: Key,
-    /// The number of keys that it uses; at least 1.
+    /// The number of keys that the client uses, at least 1.
     pub keys: u8,
-    /// The time it waits for an answer before it asks the next node, not counting the time
-    /// on links between nodes.
+    /// How long the client waits for a reply before it tries the next node, excluding time spent on links between
+    /// nodes.
     pub retry: Span,
 }
 
 impl ClientPlan {
-    /// Whether it waits for its turn before each request.
+    /// Whether the client waits for its turn before each request.
     pub(super) const fn takes_turns(&self) -> bool {
         self.in_turn && matches!(self.pace, Pace::Closed { .. })
     }
 
-    /// The node that it is located at; `None` if it is near to every node, whatever is cut.
+    /// Returns the node that the client is co-located with, or `None` if it can reach every node regardless of
+    /// partitions.
     pub(crate) fn stands(&self) -> Option<NodeId> {
         self.target.filter(|_| self.local)
     }
@@ -81,14 +81,14 @@ impl ClientPlan {
 /// The times at which a client makes its requests.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Pace {
-    /// A request follows an answer: a fixed number of requests is under way, with a rest after each answer.
+    /// A closed loop, which keeps a fixed number of requests outstanding and pauses after each reply.
     Closed {
-        /// The number of requests under way at once.
+        /// The number of concurrent requests.
         window: u16,
-        /// The length of the rest after an answer.
+        /// The think time between a reply and the next request.
         think: SpanRange,
     },
-    /// Requests are made regardless of answers.
+    /// An open loop, which sends requests without waiting for replies.
     Open {
         /// The time between two requests.
         every: SpanRange,
@@ -114,20 +114,20 @@ impl Default for ClientPlan {
     }
 }
 
-/// A request of a client that is under way.
+/// A client request that is waiting for a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pending {
-    /// Its number among the client's requests.
+    /// The client's sequence number for the request.
     pub seq: u32,
     /// The operation requested.
     pub op: Op,
-    /// The node that was asked last.
+    /// The node that received the latest attempt.
     pub node: NodeId,
     /// The number of attempts so far, from 1.
     pub tries: u32,
     /// The time at which the client stops waiting for an answer.
     pub deadline: Time,
-    /// Whether the client has gone on without the answer. It is still recorded if it comes.
+    /// Whether the client has given up waiting. A late reply is still recorded.
     pub given_up: bool,
 }
 
@@ -136,36 +136,35 @@ pub struct Pending {
 pub struct Client {
     id: ClientId,
     plan: ClientPlan,
-    /// Whether it may repeat a change at another node.
+    /// Whether the client may retry a write at another node.
     retries: bool,
     issued: u32,
-    /// The requests under way, by number.
+    /// The outstanding requests, by sequence number.
     pending: BTreeMap<u32, Pending>,
-    /// The deadlines of the attempts under way, the next one first. Outdated ones, of requests that were
-    /// answered or repeated, are removed when they come to the front.
+    /// The deadline and sequence number of each outstanding attempt, earliest first. Entries for answered or
+    /// retried requests are removed when they reach the front.
     deadlines: VecDeque<(Time, u32)>,
-    /// The time of its entry in the queue. There is one entry for all deadlines, as for a timer.
+    /// The time of this client's timeout event in the event queue. One event covers all its deadlines.
     pub(super) queued: Option<Time>,
-    /// The node that it asks next.
+    /// The node that receives the client's next request.
     node: NodeId,
     nodes: u8,
     suspicion: Suspicion,
     /// The number of clients that write values. Each client skips the values of the others, so that no
     /// value is written twice.
     writers: u32,
-    /// The value that it last saw or wrote, and expects in a compare-and-set.
+    /// The value that the client last read or wrote, which it expects in a compare-and-set.
     last: Value,
-    /// The number of the client's changes known to be done, and so the least number of versions in the store.
+    /// The number of the client's acknowledged writes, which is a lower bound on the store's version.
     made: u32,
-    /// The locks that it holds, with their tokens.
+    /// The fencing token of each lock that the client holds.
     locks: BTreeMap<Key, u32>,
-    /// The contexts it got with its answers, by key.
+    /// The causal contexts that the client has received in replies, for each key of the store.
     given: BTreeMap<Key, Arc<Context>>,
-    /// The context that each request under way carries, by number: the one the client had when it
-    /// first made the request.
+    /// The causal context of each outstanding request, by sequence number. It is fixed at the first attempt.
     handed: BTreeMap<u32, Arc<Context>>,
-    /// The answers so far to the requests under way, by number, each with the nodes that gave it. Empty unless the
-    /// protocol makes clients wait for several.
+    /// The replies received for each outstanding request, with the nodes that sent each outcome. This is used only
+    /// if the protocol makes clients wait for several matching replies.
     vouchers: BTreeMap<u32, Vec<(Outcome, NodeSet)>>,
 }
 
@@ -196,34 +195,33 @@ impl Client {
         }
     }
 
-    /// Its planned behaviour.
+    /// Returns the client's configured behaviour.
     #[must_use]
     pub const fn plan(&self) -> &ClientPlan {
         &self.plan
     }
 
-    /// The node that it is located at, if any.
     pub(super) fn stands(&self) -> Option<NodeId> {
         self.plan.stands()
     }
 
-    /// The node that it asks next.
+    /// Returns the node that receives the client's next request.
     pub(super) const fn next_node(&self) -> NodeId {
         self.node
     }
 
-    /// The number of requests, or of attempts if there are more, that wait for an answer.
+    /// Returns the number of the client's unanswered requests, or the length of its deadline queue if that is larger.
     pub(super) fn waiting(&self) -> usize {
         self.pending.len().max(self.deadlines.len())
     }
 
-    /// Whether it has made all its requests.
+    /// Whether the client has issued all its requests.
     #[must_use]
     pub fn is_finished(&self) -> bool {
         self.plan.limit.is_some_and(|limit| self.issued >= limit)
     }
 
-    /// Makes its next request, which it chooses itself.
+    /// Generates and issues the client's next request.
     pub fn issue(&mut self, seed: u64, now: Time) -> Pending {
         let count = self.issued + 1;
         let mut stream = Stream::of(seed, Force::Client, u32::from(self.id.0), count);
@@ -235,8 +233,8 @@ impl Client {
         self.ask(op, node, now)
     }
 
-    /// The operation for a request, chosen by the numbers drawn for it. `place` is that of the key among those
-    /// that the client uses.
+    /// Chooses a request's operation. `dice` is a random number below 100 that selects its kind, and `place` is the
+    /// index of the key among the client's keys.
     fn chosen(&mut self, dice: u8, place: u8, value: Value, stream: &mut Stream) -> Op {
         let at = |place: u8| Key(self.plan.key.0.wrapping_add(place));
         let key = at(place);
@@ -275,7 +273,7 @@ impl Client {
         }
     }
 
-    /// Makes a request for a given operation.
+    /// Starts a request for `op` at `node`, and tracks the request as outstanding.
     pub fn ask(&mut self, op: Op, node: NodeId, now: Time) -> Pending {
         self.issued += 1;
         if let Some(context) = op.key().and_then(|key| self.given.get(&key)) {
@@ -285,8 +283,8 @@ impl Client {
         self.wait(Pending { seq: self.issued, op, node, tries: 1, deadline, given_up: false })
     }
 
-    /// The context that all attempts of a request carry. `None` if the request has been answered, so that an
-    /// attempt that arrives later carries nothing.
+    /// Returns the causal context that every attempt of a request carries. Once the request has been answered, this
+    /// returns `None`, so late attempts carry no context.
     pub(super) fn hands_in(&self, seq: u32) -> Option<Arc<Context>> {
         self.handed.get(&seq).cloned()
     }
@@ -297,7 +295,7 @@ impl Client {
         pending
     }
 
-    /// The rest before the next request, drawn for the request after `seq`.
+    /// Returns the random pause between request `seq` and the next one.
     #[must_use]
     pub fn rest(&self, seed: u64, seq: u32) -> Span {
         let range = match self.plan.pace {
@@ -311,7 +309,7 @@ impl Client {
         stream.span(range)
     }
 
-    /// The earliest deadline of its requests.
+    /// Returns the earliest deadline of the outstanding requests.
     pub fn next_deadline(&mut self) -> Option<Time> {
         while let Some((deadline, seq)) = self.deadlines.front() {
             if self.pending.get(seq).is_some_and(|pending| pending.deadline == *deadline) {
@@ -322,7 +320,7 @@ impl Client {
         None
     }
 
-    /// Handles a request that has reached its deadline: asks the next node, or goes on without the answer.
+    /// Handles a request that has timed out, either by retrying at the next node or by giving up.
     pub fn overdue(&mut self, now: Time) -> Option<Overdue> {
         self.next_deadline().filter(|deadline| *deadline <= now)?;
         let (_, seq) = self.deadlines.pop_front()?;
@@ -343,7 +341,8 @@ impl Client {
         self.wait(Pending { node, tries: pending.tries + 1, deadline: now + self.plan.retry, ..pending })
     }
 
-    /// Notes an answer, and returns all nodes that have given it; none if the request is over.
+    /// Records a reply, and returns all nodes that have sent the same outcome. The set is empty if the request has
+    /// already completed.
     pub(super) fn vouch(&mut self, seq: u32, node: NodeId, outcome: Outcome) -> NodeSet {
         if !self.pending.contains_key(&seq) {
             return NodeSet::EMPTY;
@@ -355,7 +354,7 @@ impl Client {
         answers[place].1
     }
 
-    /// Handles an answer. A redirect sends the request again.
+    /// Handles a reply. A redirect causes the request to be sent again.
     pub fn answered(
         &mut self,
         seq: u32,
@@ -366,7 +365,7 @@ impl Client {
     ) -> Answered {
         let Some(pending) = self.pending.get(&seq).copied() else { return Answered::Late };
         if pending.given_up {
-            // The client has made other requests since, and this answer would tell it nothing.
+            // The client has already moved on, so only a definite outcome is worth recording.
             if matches!(outcome, Outcome::Redirect(_) | Outcome::Unknown) {
                 return Answered::Late;
             }
@@ -398,9 +397,9 @@ impl Client {
                 if let (Some(context), Some(key)) = (context, pending.op.key()) {
                     Arc::make_mut(self.given.entry(key).or_default()).join(&context);
                 }
-                // A node that does not know the outcome is not asked next.
+                // Avoid a node that could not determine the outcome.
                 let next = NodeId((pending.node.0 + 1) % self.nodes);
-                // If several nodes answer, the one that was asked is asked again.
+                // If several nodes reply, stay with the node that received the request.
                 let same = self.vouchers.remove(&seq).map_or(node, |_| pending.node);
                 self.node = if outcome == Outcome::Unknown { next } else { same };
                 if outcome == Outcome::Unknown {
@@ -427,47 +426,47 @@ impl Client {
         }
     }
 
-    /// The id of the request with this number.
+    /// Returns the ID of this client's request with sequence number `seq`.
     #[must_use]
     pub const fn request(&self, seq: u32) -> RequestId {
         RequestId { client: self.id, seq }
     }
 }
 
-/// The reaction of a client to a request that has reached its deadline.
+/// What a client does when a request times out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Overdue {
-    /// It asks another node.
+    /// The client retries at another node.
     Again(Pending),
-    /// It goes on without knowing the outcome of the request.
+    /// The client gives up without knowing the outcome.
     GivenUp(Pending),
 }
 
-/// The consequence of an answer.
+/// How a client handled a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answered {
-    /// The request is over.
+    /// The reply completed the request.
     Finished,
-    /// The request is over, but the client had already gone on without the answer.
+    /// The reply completed a request that the client had already given up on.
     Belated,
-    /// The request is sent again, to the node that the answer named unless that one keeps failing.
+    /// The request is resent to the node that the reply named, unless that node keeps failing.
     Again(Pending),
-    /// Nothing: the request was over already, or the answer is no help yet.
+    /// The reply was ignored, because the request had already completed or the reply gave nothing to act on.
     Late,
 }
 
-/// A request from its call to its answer, with all its attempts.
+/// A request in the client history, from invocation to response, including all its attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
     /// The request and its operation.
     pub command: Command,
-    /// The time of the call.
+    /// The time at which the client first sent the request.
     pub called: Time,
     /// The node that was asked first.
     pub node: NodeId,
-    /// The answer: its time, its node and its content; `None` if there is none yet.
+    /// The time, sender and outcome of the response, or `None` if there is none yet.
     pub returned: Option<(Time, NodeId, Outcome)>,
-    /// The number of attempts.
+    /// The number of times that the client has sent the request.
     pub tries: u32,
 }
 
@@ -488,7 +487,7 @@ pub struct History {
     operations: Vec<Operation>,
     /// All commands that were requested, in order.
     requested: Vec<Command>,
-    /// For each client, the indices of its operations in the list, by request number.
+    /// For each client, the indices of its requests in `operations`, in order of sequence number.
     places: Vec<Vec<u32>>,
     timeouts: Vec<Timeout>,
 }
@@ -506,7 +505,7 @@ impl History {
         &self.requested
     }
 
-    /// Records a call. Returns the index of the operation.
+    /// Records that a client has sent a new request. Returns the operation's index in the history.
     pub fn called(&mut self, at: Time, command: Command, node: NodeId) -> u32 {
         let client = usize::from(command.request.client.0);
         if self.places.len() <= client {
@@ -520,7 +519,7 @@ impl History {
         place
     }
 
-    /// All attempts that have timed out, in the order of time.
+    /// Returns all attempts that have timed out, in chronological order.
     #[doc(hidden)]
     #[must_use]
     pub fn timeouts(&self) -> &[Timeout] {
@@ -538,14 +537,15 @@ impl History {
         }
     }
 
-    /// Records an answer. Returns the index of the operation.
+    /// Records the response to a request. Returns the operation's index in the history, or `None` if the request is
+    /// unknown.
     pub fn returned(&mut self, at: Time, request: RequestId, node: NodeId, outcome: Outcome) -> Option<u32> {
         let place = self.place(request)?;
         self.operations.get_mut(place as usize)?.returned = Some((at, node, outcome));
         Some(place)
     }
 
-    /// The index of a request's operation in the list.
+    /// Returns the index of a request's operation in the history.
     #[doc(hidden)]
     #[must_use]
     pub fn place(&self, request: RequestId) -> Option<u32> {

@@ -1,13 +1,13 @@
-//! The clock of a node: it has an offset and runs at a slightly wrong rate.
+//! A node's local clock, with offset and drift.
 
 use crate::model::{LocalTime, Span, Time};
 
 /// The deviation of a node's clock from true time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Clock {
-    /// The time it shows at the start, in µs.
+    /// The clock's reading at the start of the run, in µs.
     pub offset: u64,
-    /// The deviation of its rate in parts per million, above -1,000,000; a positive one makes it fast.
+    /// The drift in parts per million, which must be above -1,000,000. A positive drift makes the clock run fast.
     pub drift_ppm: i32,
 }
 
@@ -18,7 +18,7 @@ impl Clock {
         (i64::from(self.drift_ppm) + 1_000_000).max(1) as u128
     }
 
-    /// The time that the clock shows at a moment.
+    /// Returns the clock's reading at the true time `at`.
     #[must_use]
     #[inline]
     pub fn read(self, at: Time) -> LocalTime {

@@ -19,44 +19,42 @@ use crate::sim::FaultSpec;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// An event in the queue.
+/// An event in the simulator's queue of future events.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Event {
     /// A message arrives at its recipient.
     Arrive { slot: u32 },
     /// A message is lost.
     Vanish { slot: u32 },
-    /// A timer runs out, unless it was postponed meanwhile.
+    /// A timer fires, unless it has been postponed in the meantime.
     Timer { node: NodeId, code: u8 },
-    /// A disk finishes a write, unless the node has crashed meanwhile; `life` tells which of its
-    /// lives the write belongs to.
+    /// A disk write completes. It is ignored if the node has crashed since the given incarnation started it.
     Written { node: NodeId, life: u32 },
     /// A fault begins or ends.
     Fault { which: u16, opens: bool },
     /// A client makes its next request.
     Issue { client: u16 },
-    /// The next deadline of a client's requests passes, unless the request was answered meanwhile.
+    /// A client's earliest deadline expires, unless the request has been answered in the meantime.
     Retry { client: u16 },
     /// A request arrives at a node.
     Request { id: RequestId, op: Op, node: NodeId, leg: Leg },
-    /// An answer arrives at a client.
+    /// A response arrives at a client.
     Response { id: RequestId, outcome: Outcome, node: NodeId, number: u32, leg: Leg },
-    /// An intervention on a timer, or a request made by hand.
+    /// A manual action fires or postpones a timer, or sends a request.
     Hand { which: u16 },
     /// A planned change of the quorum rule is made.
     Change { which: u8 },
 }
 
-/// The part of the way between a client and a node that leads over a link between two nodes.
+/// The inter-node link that a message crosses when its client is co-located with another node.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Leg {
-    /// The time it takes, in µs.
     pub(super) takes: u32,
     /// Whether the link was cut when the message was sent.
     pub(super) cut: bool,
 }
 
-/// A cluster without the nodes' protocol state.
+/// The state of a simulated cluster, excluding the nodes' protocol state.
 #[derive(Clone, Debug)]
 pub(super) struct Core {
     pub(super) plan: Arc<Plan>,
@@ -74,18 +72,18 @@ pub(super) struct Core {
     pub(super) clients: Vec<Client>,
     /// The number of messages sent between clients and nodes so far.
     pub(super) client_messages: u32,
-    /// The contexts that answers under way carry to their clients, by the number that the answer
-    /// has in `client_messages`.
+    /// The causal contexts carried by in-flight responses, keyed by the response's position among all messages
+    /// between clients and nodes.
     pub(super) contexts: BTreeMap<u32, Arc<Context>>,
-    /// The quorum rule in the nodes' configuration files, by its number in the plan; it changes by hand.
+    /// The plan's index of the quorum rule in the nodes' configuration files. Manual reconfigurations change it.
     pub(super) file: u8,
-    /// The numbers of all rules in configuration files that some node has used so far. A rule is left out
-    /// while all nodes use a later one from their logs.
+    /// The plan's indices of all quorum rules that any node has taken from its configuration file so far. A quorum
+    /// rule is omitted while all nodes use a newer one from their logs.
     pub(super) files: Vec<u8>,
 }
 
 impl Core {
-    /// The start of a run. `retries` says whether clients may repeat a change at another node.
+    /// Creates the initial state of a run. `retries` says whether clients may retry a write at another node.
     pub(super) fn new(plan: Arc<Plan>, spec: &Spec, retries: bool, has_agent: bool) -> Self {
         let mut faults = plan.fault_specs();
         if !has_agent {
@@ -94,7 +92,7 @@ impl Core {
         let nodes = plan.rule.nodes();
         let clock = |node: usize| plan.clocks.get(node).copied().unwrap_or_default();
         let writers = plan.clients.len() as u32 + u32::from(!plan.rule.topology().consecutive_values);
-        // One client is added to those planned, for requests made by hand.
+        // Add an extra client for manual requests.
         let visitor = ClientPlan { limit: Some(0), ..ClientPlan::default() };
         let plans = plan.clients.iter().cloned().chain([visitor]).enumerate();
         let client = |(place, mut client): (usize, ClientPlan)| {
@@ -123,7 +121,7 @@ impl Core {
             core.schedule_fault(which);
         }
         for (which, hand) in plan.interventions.iter().enumerate() {
-            // Interventions on messages are applied when the messages are sent.
+            // Manual actions on messages are applied when the messages are sent.
             if let Some(at) = hand.at().filter(|_| hand.message().is_none()) {
                 core.queue.push(at, Event::Hand { which: which as u16 });
             }
@@ -133,7 +131,7 @@ impl Core {
         }
         for (client, client_plan) in plan.clients.iter().enumerate() {
             let first = match client_plan.pace {
-                // The first of those that ask in turn begins.
+                // If clients take turns, the first client starts.
                 _ if client_plan.takes_turns() => u16::from(client == 0),
                 Pace::Closed { window, .. } => window,
                 Pace::Open { .. } => 1,
@@ -154,18 +152,16 @@ impl Core {
         }
     }
 
-    /// The number of things that wait: events in the queue, events for paused nodes, and
-    /// requests without an answer.
+    /// Returns the total number of queued events, inputs waiting at paused nodes, and unanswered requests.
     pub(super) fn pending(&self) -> usize {
         let backlogs: usize = self.hosts.iter().map(|host| host.backlog.len()).sum();
         let requests: usize = self.clients.iter().map(Client::waiting).sum();
         self.queue.len() + backlogs + requests
     }
 
-    /// The approximate size of a copy in bytes.
+    /// Returns the approximate memory that a clone of the simulator core takes, in bytes.
     pub(super) fn weight(&self) -> usize {
-        // A request takes a place in a tree and one in the list of deadlines; an event
-        // of a backlog is smaller.
+        // Each request has one entry in a map and one in the list of deadlines. Backlog events are smaller.
         let waits = size_of::<Pending>() * 2;
         let hosts = self.hosts.len() * size_of::<Host<Event>>();
         self.queue.weight() + self.network.weight() + hosts + (self.pending() - self.queue.len()) * waits
@@ -193,7 +189,8 @@ impl Core {
         }
     }
 
-    /// Schedules the arrival or the loss of the message in a slot, and records that it is sent.
+    /// Schedules the arrival or loss of the message in the network's envelope slot `slot`, and records that it was
+    /// sent with `bulk` payload bytes.
     pub(super) fn launch(&mut self, slot: u32, bulk: u32, recorder: Option<&mut Recorder>) {
         let Some(envelope) = self.network.get_mut(slot) else { return };
         let event = if envelope.lost.is_some() { Event::Vanish { slot } } else { Event::Arrive { slot } };
@@ -226,9 +223,9 @@ impl Core {
         }
     }
 
-    /// Postpones a running timer. Returns false if it does not run.
+    /// Postpones a timer. Returns false if it is not running.
     pub(super) fn put_off(&mut self, node: NodeId, code: u8, by: Span) -> bool {
-        // The timer's entry in the queue comes up too early, and is queued again then.
+        // The existing queue entry will be popped early, and is rescheduled at that point.
         let timer = self.hosts[node.index()].timers.get_mut(usize::from(code)).filter(|timer| timer.armed);
         let runs = timer.is_some();
         if let Some(timer) = timer {
@@ -237,8 +234,8 @@ impl Core {
         runs
     }
 
-    /// Whether the timer has run out, now that its entry in the queue has come up. If it was
-    /// postponed, queues it again.
+    /// Returns whether a timer really fires now that its queue entry has been popped. A postponed timer is
+    /// rescheduled instead.
     pub(super) fn timer_fires(&mut self, node: NodeId, code: u8) -> bool {
         let now = self.now;
         let timer = &mut self.hosts[node.index()].timers[usize::from(code)];
@@ -254,8 +251,7 @@ impl Core {
         timer.armed
     }
 
-    /// Whether an event that has come up really takes place. A timer may have been postponed,
-    /// and a crash ends a write.
+    /// Whether a popped event still applies. A timer may have been postponed, and a crash cancels a disk write.
     #[inline]
     pub(super) fn is_due(&mut self, event: &Event) -> bool {
         match *event {
@@ -281,7 +277,7 @@ impl Core {
         in_force.next.map_or_else(|| at(in_force.now).clone(), |next| Rule::joint(at(in_force.now), at(next)))
     }
 
-    /// Makes a client request a planned change from `node`.
+    /// Sends a client request for a planned reconfiguration to `node`.
     pub(super) fn ask_for_change(&mut self, which: u8, node: NodeId, recorder: Option<&mut Recorder>) {
         let visitor = self.clients.len() - 1;
         let pending = self.clients[visitor].ask(Op::Reweigh { to: which }, node, self.now);
@@ -305,8 +301,8 @@ impl Core {
         self.queue.push(done, Event::Written { node, life: host.lives });
     }
 
-    /// The arrival time of a message sent now between a client and a node, and the link it uses. A client
-    /// that is located at another node uses that node's links.
+    /// Samples the arrival time of a message sent now between a client and a node, and its inter-node hop. A client
+    /// that is co-located with another node uses that node's links.
     fn client_arrival(&mut self, client: ClientId, node: NodeId, asking: bool) -> (Time, Leg) {
         self.client_messages += 1;
         let link = self.link_of(client, node, asking);
@@ -325,7 +321,7 @@ impl Core {
         (near + takes, Leg { takes: u32::try_from(takes.0).unwrap_or(u32::MAX), cut })
     }
 
-    /// Sends an answer to a client.
+    /// Sends a response to a client.
     pub(super) fn reply(
         &mut self,
         node: NodeId,
@@ -341,7 +337,7 @@ impl Core {
         self.queue.push(at, Event::Response { id, outcome, node, number, leg });
     }
 
-    /// The context that a client sends with one of its requests.
+    /// Returns the causal context that a client sends with request `id`.
     pub(super) fn hands_in(&self, id: RequestId) -> Option<Arc<Context>> {
         self.clients.get(usize::from(id.client.0))?.hands_in(id.seq)
     }
@@ -364,7 +360,7 @@ impl Core {
         self.watch(client);
     }
 
-    /// Queues the next deadline of a client's requests, if no earlier entry is queued.
+    /// Schedules a client's next timeout, unless an earlier one is already queued.
     pub(super) fn watch(&mut self, client: u16) {
         if self.plan.timers_by_hand {
             return;
@@ -377,8 +373,8 @@ impl Core {
         }
     }
 
-    /// Whether a request has reached its deadline, now that the client's entry in the queue has come up. If
-    /// not, queues the next deadline.
+    /// Returns whether a request has really timed out now that the client's queue entry has been popped. If not,
+    /// schedules the next timeout.
     pub(super) fn is_overdue(&mut self, client: u16) -> bool {
         let now = self.now;
         let asker = &mut self.clients[usize::from(client)];
@@ -393,7 +389,7 @@ impl Core {
         overdue
     }
 
-    /// Handles a request that has reached its deadline.
+    /// Retries or abandons a request that has timed out.
     pub(super) fn overdue(&mut self, client: u16, mut recorder: Option<&mut Recorder>) {
         let Some(overdue) = self.clients[usize::from(client)].overdue(self.now) else { return };
         let (Overdue::Again(pending) | Overdue::GivenUp(pending)) = overdue;
@@ -425,11 +421,11 @@ impl Core {
         }
     }
 
-    /// Schedules what follows a request that is over for its client: the next one of a closed-loop client, and
-    /// one of the client whose turn comes after it.
+    /// Schedules the requests that follow a finished one: the same closed-loop client's next request, and a request
+    /// from the client whose turn is next.
     fn go_on(&mut self, id: RequestId) {
         let client = id.client.0;
-        // The last client is not one of those planned.
+        // The last client only sends manual requests, so it never takes a turn.
         let next = (client + 1) % (self.clients.len() as u16 - 1).max(1);
         let takes_turn = |client: u16| self.clients[usize::from(client)].plan().takes_turns();
         let goes_on = (!takes_turn(client)).then_some(client);
@@ -458,8 +454,8 @@ impl Core {
         self.ask(client, pending, recorder);
     }
 
-    /// The link between nodes that a client's request to a node, or its answer, passes. `None` if the client
-    /// is located at that node or near all nodes.
+    /// Returns the inter-node link that a client's request or response crosses, or `None` if the client reaches the
+    /// node directly.
     fn link_of(&self, client: ClientId, node: NodeId, asking: bool) -> Option<(NodeId, NodeId)> {
         let at = self.clients.get(usize::from(client.0))?.stands()?;
         (at != node).then_some(if asking { (at, node) } else { (node, at) })
@@ -471,14 +467,15 @@ impl Core {
         leg.cut || self.link_of(id.client, node, asking).is_some_and(|(from, to)| self.weather.cuts(from, to))
     }
 
-    /// Records that a lie is told now.
+    /// Records in the trace that a Byzantine node has just lied.
     pub(super) fn told_lie(&self, lie: Lie, recorder: Option<&mut Recorder>) {
         if let Some(trace) = recorder.and_then(|recorder| recorder.trace.as_mut()) {
             trace.note_lie(lie, self.now);
         }
     }
 
-    /// Counts an answer for a client that waits for several, and returns the weight of all that have given it.
+    /// Records a reply for a client that waits for several matching replies. Returns the total weight of the nodes
+    /// that have sent this outcome.
     pub(super) fn vouch(&mut self, id: RequestId, outcome: Outcome, node: NodeId) -> Weight {
         let asker = self.clients.get_mut(usize::from(id.client.0));
         let nodes = asker.map(|asker| asker.vouch(id.seq, node, outcome)).unwrap_or_default();

@@ -1,5 +1,5 @@
-//! The cost of one epoch's messages in a run. In protocols whose epochs are transactions or decisions, this
-//! is the cost of one of them.
+//! Measures the messages, message delays and disk writes of one epoch. In some protocols, an epoch is a single
+//! transaction or decision.
 
 use super::record::{Detail, Record};
 use super::trace::Trace;
@@ -8,7 +8,8 @@ use crate::model::{Fact, Index, Spec, Tone};
 /// The cost of an epoch up to the last decision that a node made in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spent {
-    /// The epoch: the first fact of its messages.
+    /// The measured epoch (a term, ballot or transaction number). Each message of the epoch has it as its first
+    /// argument.
     pub epoch: u32,
     /// The length of the longest chain of messages between different nodes, in which each is sent after
     /// the one before arrived.
@@ -20,8 +21,8 @@ pub struct Spent {
     pub writes: Option<u32>,
 }
 
-/// The cost of an epoch in the first `upto` records of the trace; `None` if no node has decided `slot` there.
-/// `slot` is the one that the epoch's decision fills.
+/// Measures an epoch's cost over the first `upto` records of the trace. `slot` is the slot that the epoch decides.
+/// Returns `None` if no node decides it in those records.
 #[must_use]
 pub fn spent(
     trace: &Trace,

@@ -1,6 +1,6 @@
-//! The probability distributions of delays. Draws are rounded to whole µs.
+//! Probability distributions of delays. Samples are rounded to whole µs.
 //!
-//! They use `libm` and not `std`, because its functions give the same bits on every target.
+//! Sampling uses `libm` instead of `std`, because its results are bit-identical on every target.
 
 use super::random::Stream;
 use crate::model::Span;
@@ -12,9 +12,9 @@ pub const DELAY_MAX: Span = Span::ms(60_000);
 /// A distribution of delays. Parameters are in µs, except for shapes.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Delay {
-    /// Always this delay.
+    /// A constant delay.
     Constant(u64),
-    /// Each whole µs of a range with equal probability, both ends included.
+    /// A uniform distribution over an inclusive range.
     Uniform {
         /// The shortest delay.
         least: u64,
@@ -57,7 +57,7 @@ impl Delay {
     /// No delay.
     pub const NONE: Self = Self::Constant(0);
 
-    /// Draws a delay, at most [`DELAY_MAX`].
+    /// Samples a delay, capped at [`DELAY_MAX`].
     pub fn draw(&self, stream: &mut Stream) -> Span {
         let us = match self {
             Self::Constant(us) => *us,
@@ -105,8 +105,8 @@ impl Delay {
         (Span(least.min(DELAY_MAX.0)), Span(most.min(DELAY_MAX.0)))
     }
 
-    /// A delay that few draws exceed: about one in 40, or about one in 100,000 if `hardly` is set. No draw
-    /// exceeds it if the distribution has a maximum.
+    /// Returns a high quantile, which about 1 in 40 samples exceed, or about 1 in 100,000 if `hardly` is set. For a
+    /// bounded distribution, it returns the maximum.
     #[must_use]
     pub fn seldom_exceeded(&self, hardly: bool) -> Span {
         let (deviations, one_in) = if hardly { (4.26, 100_000.0) } else { (2.0, 40.0) };
@@ -138,7 +138,7 @@ fn round(us: f64) -> u64 {
     libm::round(us) as u64
 }
 
-/// A standard normal draw by the Box–Muller transform, which would give a second one.
+/// Samples the standard normal distribution with the Box–Muller transform, discarding its second sample.
 fn standard_normal(stream: &mut Stream) -> f64 {
     let radius = libm::sqrt(-2.0 * libm::log(1.0 - stream.unit()));
     radius * libm::cos(std::f64::consts::TAU * stream.unit())

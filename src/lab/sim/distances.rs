@@ -1,12 +1,12 @@
-//! The delays of links whose ends stand at sites.
+//! Link delays that depend on the nodes' sites.
 
 use super::delay::Delay;
 use super::plan::{Network, Plan};
 use crate::model::{NodeId, Span};
 use std::sync::Arc;
 
-/// The delay within a site, if there are latencies and the network has no delay of its own: the usual one is that
-/// between cities.
+/// The delay within a site, used if there are inter-site latencies and the network has its default delay. That
+/// default models links between cities.
 const LOCAL: Delay = Delay::Uniform { least: 200, most: 600 };
 
 /// A table of [`Plan::link_delay`]; empty if all links have the network's delay.
@@ -23,7 +23,7 @@ impl Distances {
         Self { nodes, delays: (0..nodes * nodes).map(link).collect() }
     }
 
-    /// The delay of a link; `None`: that of the network.
+    /// Returns a link's delay, or `None` if the network's delay applies.
     #[inline]
     pub(super) fn of(&self, from: NodeId, to: NodeId) -> Option<&Delay> {
         self.delays.get(from.index() * self.nodes + to.index())
@@ -31,7 +31,8 @@ impl Distances {
 }
 
 impl Plan {
-    /// The delay of a message from one node to another, unless its kind has one of its own. Faults add to it.
+    /// Returns the delay from one node to another. A delay for a specific kind of message overrides it, and faults
+    /// add to it.
     #[must_use]
     pub fn link_delay(&self, from: NodeId, to: NodeId) -> Delay {
         let (topology, usual) = (self.rule.topology(), &self.network.delay);
@@ -47,7 +48,7 @@ impl Plan {
         }
     }
 
-    /// The shortest and the longest delay that a message between nodes can have, at whatever sites they stand.
+    /// Returns the minimum and maximum delay of a message between any two nodes, across all sites.
     #[must_use]
     pub fn delay_bounds(&self) -> (Span, Span) {
         let latencies = self.rule.topology().latencies.iter();
@@ -56,7 +57,8 @@ impl Plan {
         })
     }
 
-    /// See [`Delay::seldom_exceeded`]: for the slowest link and kind of message.
+    /// Returns a rarely exceeded message delay for the slowest link and kind of message. See
+    /// [`Delay::seldom_exceeded`].
     pub(super) fn seldom_exceeded(&self, hardly: bool) -> Span {
         let latencies = self.rule.topology().latencies.iter();
         latencies.fold(self.network.seldom_exceeded(hardly), |most, latency| most.max(latency.delay.most))

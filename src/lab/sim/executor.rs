@@ -1,7 +1,7 @@
-//! Carries out the effects of a node: in their order, and behind the barrier of its disk.
+//! Executes a node's effects in order, holding back those that must wait for disk writes.
 //!
-//! The simulator, the explorer and the tests of protocols differ in their networks and clocks. They share the
-//! rules in this file, so that a protocol means the same in all of them.
+//! The simulator, the model checker and the protocol tests have different networks and clocks. They share this code
+//! so that a protocol behaves the same in all of them.
 
 use super::writes::Writes;
 use crate::model::{
@@ -22,28 +22,28 @@ pub trait Executor<P: Protocol> {
     fn disk(&mut self) -> &mut P::Durable;
     /// Answers a client.
     fn reply(&mut self, request: RequestId, outcome: Outcome, context: Option<Arc<Context>>);
-    /// Notes that a slot is decided.
+    /// Records that a slot is decided.
     fn decide(&mut self, slot: Index, entry: Entry);
-    /// Notes the rule that fired.
+    /// Records which protocol rule the node applied, to explain its actions.
     fn because(&mut self, _rule: Fact) {}
 
-    /// The queue in front of a disk that takes time; `None` if writes are durable at once.
+    /// Returns the queue of pending disk writes, or `None` if writes are durable immediately.
     fn writes(&mut self) -> Option<&mut Writes<P>> {
         None
     }
     /// Called when the disk begins a write, which lasts until [`finish_write`] is called.
     fn write_begun(&mut self) {}
-    /// Called between two changes that reach the disk together. Properties must see the state in between,
-    /// because other nodes may have been told of it.
+    /// Called between two writes that reach the disk in one batch. Property checks must see the intermediate state,
+    /// because other nodes may have been told about it.
     fn between_writes(&mut self) {}
-    /// Asked before each effect. Returns true if the node crashes here, which loses the remaining effects.
+    /// Called before each effect. Returns true if the node crashes at this point, which discards the remaining effects.
     fn crashes(&mut self) -> bool {
         false
     }
 }
 
-/// Carries out the effects of a step in order, and leaves the list empty. With a disk that takes time, writes
-/// and the effects that [wait](Effect::waits) for them are kept until [`finish_write`].
+/// Executes a node's effects in order, draining the list. If the disk has latency, writes and the effects that
+/// [wait](Effect::waits) for them are queued until [`finish_write`].
 pub fn carry_out<P: Protocol>(executor: &mut impl Executor<P>, effects: &mut Effects<P>) {
     for effect in effects.drain() {
         if let Some(writes) = executor.writes().filter(|writes| writes.holds(&effect)) {
@@ -57,7 +57,7 @@ pub fn carry_out<P: Protocol>(executor: &mut impl Executor<P>, effects: &mut Eff
     begin_write(executor);
 }
 
-/// Makes the write under way durable, carries out the effects that waited for it, and begins the next write.
+/// Makes the current write durable, executes the effects that were waiting for it, and starts the next write.
 pub fn finish_write<P: Protocol>(executor: &mut impl Executor<P>) {
     let Some(writes) = executor.writes() else { return };
     for (place, effect) in writes.written().enumerate() {

@@ -5,7 +5,7 @@ use super::name::Which;
 use crate::model::{NodeId, NodeSet, Op, Span, Time};
 use crate::sim::{FaultSpec, FaultType};
 
-/// An intervention by hand on one message or one node.
+/// A manual action on one message or one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Intervention {
     /// Drops a message at the given time, or at its arrival if that is sooner. On a FIFO link this
@@ -24,13 +24,13 @@ pub enum Intervention {
         /// The time of arrival.
         at: Time,
     },
-    /// Stops a message on its way for some time or for good. On a FIFO link, the messages behind it wait too.
+    /// Holds a message in transit, temporarily or permanently. On a FIFO link, later messages wait too.
     Hold {
         /// The message.
         message: Which,
-        /// The time at which it stops.
+        /// The time at which the hold starts.
         at: Time,
-        /// The time at which it goes on; `None`: never.
+        /// The time at which the message is released, or `None` if it never is.
         until: Option<Time>,
     },
     /// Delays a message. On a FIFO link, the messages behind it are delayed too.
@@ -47,24 +47,24 @@ pub enum Intervention {
         /// The time between the arrivals of the two copies.
         by: Span,
     },
-    /// Makes a node's timer run out at once.
+    /// Fires a node's timer immediately.
     Timeout {
         /// The node.
         node: NodeId,
-        /// The code of the timer.
+        /// The timer to fire, as an index into the protocol's timers.
         timer: u8,
-        /// The time of the intervention.
+        /// The time of the action.
         at: Time,
     },
     /// Postpones a running timer of a node.
     PutOff {
         /// The node.
         node: NodeId,
-        /// The code of the timer.
+        /// The timer to postpone, as an index into the protocol's timers.
         timer: u8,
-        /// The additional time.
+        /// How long the timer is postponed.
         by: Span,
-        /// The time of the intervention.
+        /// The time of the action.
         at: Time,
     },
     /// Makes a client send a request to a node.
@@ -79,7 +79,7 @@ pub enum Intervention {
 }
 
 impl Intervention {
-    /// The message that the intervention applies to, if it applies to one.
+    /// Returns the message that the action applies to, if any.
     #[must_use]
     pub const fn message(&self) -> Option<Which> {
         match self {
@@ -92,7 +92,7 @@ impl Intervention {
         }
     }
 
-    /// The time of the intervention; `None` for a delay or a duplicate, which has none of its own.
+    /// Returns the time of the action, or `None` for a delay or a duplicate, which have no time of their own.
     #[must_use]
     pub const fn at(&self) -> Option<Time> {
         match self {
@@ -106,7 +106,7 @@ impl Intervention {
         }
     }
 
-    /// The same intervention on another message. Unchanged if it applies to no message.
+    /// Retargets the action at another message. Actions that do not apply to a message are unchanged.
     #[must_use]
     pub fn with_message(mut self, other: Which) -> Self {
         match &mut self {
@@ -121,11 +121,10 @@ impl Intervention {
     }
 }
 
-/// The combined effect of all open faults on links and nodes. It is computed again when
-/// a fault begins or ends.
+/// The combined effect of all active faults on links and nodes. It is recomputed whenever a fault starts or ends.
 #[derive(Clone, Debug, Default)]
 pub struct Weather {
-    /// The open faults, by their index in the list.
+    /// The indices of the active faults in the plan.
     open: Vec<u16>,
     /// For each sender, the nodes that do not receive its messages.
     unreachable: Vec<NodeSet>,
@@ -139,7 +138,7 @@ pub struct Weather {
 }
 
 impl Weather {
-    /// No open faults, for a cluster of `nodes`.
+    /// Creates the fault-free state for a cluster of `nodes` nodes.
     #[must_use]
     pub fn new(nodes: usize) -> Self {
         Self { unreachable: vec![NodeSet::EMPTY; nodes], ..Self::default() }

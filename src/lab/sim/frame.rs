@@ -1,4 +1,4 @@
-//! A read-only snapshot of one moment, the same for all protocols. Pictures are drawn from nothing else.
+//! A read-only, protocol-independent snapshot of a run at one moment, from which diagrams are drawn.
 
 use super::host::{Health, Timer};
 use super::name::MessageName;
@@ -16,7 +16,7 @@ pub struct Frame {
     pub event: u32,
     /// All nodes, in order.
     pub nodes: Vec<NodeFrame>,
-    /// All messages under way, in the order of sending.
+    /// All in-flight messages, in the order in which they were sent.
     pub flights: Vec<Flight>,
 }
 
@@ -25,77 +25,77 @@ pub struct Frame {
 pub struct NodeFrame {
     /// The node's id.
     pub id: NodeId,
-    /// Its weight, as it knows it.
+    /// The node's weight according to its own configuration.
     pub weight: u8,
-    /// The quorum rule that the node uses, if it is not the first one of the run.
+    /// The quorum rule that the node uses, if it differs from the run's initial rule.
     pub rule: Option<Rule>,
-    /// Whether it is up, paused or crashed.
+    /// Whether the node is up, paused or crashed.
     pub health: Health,
-    /// Its role: an index into the protocol's roles.
+    /// The node's role, as an index into the protocol's roles.
     pub role: u8,
-    /// Its term or ballot, packed; 0 before the first.
+    /// The node's term or packed ballot, or 0 if it has none yet.
     pub epoch: u32,
-    /// Whether it claims to lead that epoch.
+    /// Whether the node claims to be the leader of `epoch`.
     pub leads: bool,
-    /// The last log index at which it holds an entry; 0 without a log.
+    /// The highest index at which the node holds an entry, or 0 if it has no log.
     pub last: u32,
-    /// The last log index that it knows to be committed.
+    /// The highest log index that the node knows to be committed.
     pub commit: u32,
-    /// The running timer that is drawn as an arc, with its code.
+    /// The running timer that the diagram draws as an arc around the node, preceded by its index in the protocol's
+    /// timers.
     pub timer: Option<(u8, Timer)>,
-    /// The votes for the quorum that it is gathering, if any.
+    /// The votes that the node has collected towards a quorum, if any.
     pub gathering: Option<Gathering>,
-    /// The nodes that do not receive its messages.
+    /// The nodes that cannot receive this node's messages.
     pub unreachable: NodeSet,
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
     /// The sender.
     pub from: NodeId,
     /// The recipient.
     pub to: NodeId,
-    /// See [`MessageName::kind`].
+    /// The kind of protocol message. See [`MessageName::kind`].
     pub kind: u8,
-    /// See [`MessageName::nth`].
+    /// The message's number among those of its kind on its link, from 1. See [`MessageName::nth`].
     pub nth: u32,
-    /// See [`MessageName::copy`].
+    /// Whether the message is a duplicate or a response to a duplicate. See [`MessageName::copy`].
     pub copy: bool,
-    /// The time at which it was sent.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// The time at which it arrives or is lost.
+    /// The time at which the message arrives or is lost.
     pub arrives: Time,
-    /// The time span in which it stands still, if it is held by hand.
+    /// The interval during which the message is held manually, if any.
     pub held: Option<(Time, Time)>,
-    /// The reason for its loss, if it will be lost.
+    /// Why the message will be lost, or `None` if it will arrive.
     pub lost: Option<Loss>,
-    /// The message as a fact: its code and values, the epoch first.
+    /// A summary of the message: its type code and numeric arguments, starting with the epoch.
     pub brief: Fact,
-    /// Whether it changes the quorum that its receiver gathers, if it arrives while that is as it is.
+    /// Whether the message would change its recipient's current vote tally.
     pub counts: bool,
 }
 
 impl Flight {
-    /// The name of the message.
+    /// Returns the identifier by which manual actions refer to this message.
     #[must_use]
     pub const fn name(&self) -> MessageName {
         let Self { from, to, kind, nth, copy, .. } = *self;
         MessageName { from, to, kind, nth, copy }
     }
 
-    /// Whether it is held by hand at a moment.
+    /// Whether the message is being held manually at time `at`.
     #[must_use]
     pub fn is_held(&self, at: Time) -> bool {
         self.held.is_some_and(|(from, until)| from <= at && at < until)
     }
 
-    /// The part of its way that it has covered at a moment, from 0 to 1. A message that
-    /// will be lost stops at 2/3.
+    /// Returns how far the message has travelled at time `at`, from 0 to 1. A message that will be lost stops at 2/3.
     #[must_use]
     pub fn progress(&self, at: Time) -> f32 {
         let (from, until) = self.held.unwrap_or((self.arrives, self.arrives));
-        // The time, up to `by`, in which it was moving.
+        // The time that the message has spent moving up to `by`.
         let moved = |by: Time| by.0 - self.sent.0.min(by.0) - (by.0.clamp(from.0, until.0) - from.0);
         let part = (moved(at) as f32 / moved(self.arrives).max(1) as f32).clamp(0.0, 1.0);
         if self.lost.is_some() { part * (2.0 / 3.0) } else { part }

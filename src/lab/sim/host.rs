@@ -6,28 +6,28 @@ use crate::model::{LocalTime, Span, Time};
 /// Whether a node is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Health {
-    /// It runs.
+    /// The node is running.
     #[default]
     Up,
-    /// It stands still; input waits until it goes on.
+    /// The node is frozen, and its input is queued until it resumes.
     Paused,
-    /// It is down; input is lost.
+    /// The node is down, and its input is lost.
     Crashed,
 }
 
 /// A timer of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Timer {
-    /// Whether it runs.
+    /// Whether the timer is running.
     pub armed: bool,
-    /// The time at which it was started.
+    /// The time at which the timer was started.
     pub set_at: Time,
-    /// The time at which it runs out.
+    /// The time at which the timer fires.
     pub fires_at: Time,
-    /// The time of its earliest entry in the queue. A timer that is only postponed keeps that entry, and is
-    /// queued again when the entry comes up too early, so that restarting a timer costs nothing.
+    /// The time of the timer's earliest entry in the event queue. Postponing a timer keeps that entry and
+    /// reschedules it when it is popped, which makes resetting a timer cheap.
     pub(super) queued: Option<Time>,
-    /// The number of lengths drawn for it so far.
+    /// The number of times that the timer has been set, which selects the random stream for its next duration.
     pub(super) draws: u32,
 }
 
@@ -41,11 +41,10 @@ pub(super) struct Host<E> {
     /// The number of times the node has started.
     pub(super) lives: u32,
     pub(super) timers: Vec<Timer>,
-    /// The number of pauses of only its agent that last.
+    /// The number of active faults that pause only the node's failover agent.
     pub(super) agent_pauses: u16,
-    /// The input that arrived while it, or its agent, was paused.
+    /// The input that arrived while the node or its failover agent was paused.
     pub(super) backlog: Vec<E>,
-    /// The number of writes that its disk has begun.
     pub(super) writes: u32,
 }
 
@@ -63,7 +62,7 @@ impl<E> Host<E> {
         }
     }
 
-    /// The time that its clock shows.
+    /// Returns the host's local time at the true time `at`.
     pub(super) fn read(&self, at: Time) -> LocalTime {
         LocalTime(self.clock.read(at).0.saturating_add_signed(self.ahead))
     }

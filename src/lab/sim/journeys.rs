@@ -1,4 +1,4 @@
-//! Finds where some messages are sent and where they end, in a single pass over a trace that can be interrupted.
+//! Finds the trace records in which given messages are sent, and delivered or lost, in a single resumable pass.
 
 use super::name::{MessageName, Which};
 use super::record::Kind;
@@ -6,23 +6,23 @@ use super::trace::Trace;
 use crate::model::Spec;
 use std::collections::BTreeMap;
 
-/// The records of a message, by their indices.
+/// The indices of the trace records at the start and end of a message's transit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Journey {
-    /// The record of its sending.
+    /// The index of the trace record in which the message is sent.
     pub sent: usize,
-    /// The record in which it arrives or is lost; `None` if it is still in flight when the trace ends.
+    /// The index of the trace record in which the message arrives or is lost, or `None` if it is still in flight
+    /// when the trace ends.
     pub end: Option<usize>,
 }
 
-/// A search for the journeys of some messages.
+/// A resumable search for the trace records of some messages.
 #[derive(Clone, Debug)]
 pub struct Journeys {
-    /// The wanted messages, by their packed names.
+    /// The records found so far for each wanted message, keyed by its packed name.
     found: BTreeMap<u64, Option<Journey>>,
-    /// The number of wanted messages whose end is not found yet.
+    /// The number of wanted messages whose delivery or loss has not been found yet.
     open: usize,
-    /// The number of records that were read.
     read: usize,
 }
 
@@ -65,7 +65,7 @@ impl Journeys {
         self.open == 0 || self.read >= trace.records().len()
     }
 
-    /// The journey of a wanted message, as far as the trace is read; `None` if the message is not sent.
+    /// Returns the records found so far for a wanted message, or `None` if it has not been sent.
     #[must_use]
     pub fn of(&self, which: Which, trace: &Trace, spec: &Spec) -> Option<Journey> {
         *self.found.get(&name(which, trace, spec)?.packed())?

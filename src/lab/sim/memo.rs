@@ -15,7 +15,7 @@ impl Memo {
         self.0.borrow().iter().find_map(|value| Rc::clone(value).downcast().ok())
     }
 
-    /// Returns the value of this type, which `compute` makes the first time.
+    /// Returns the cached value of this type, calling `compute` the first time.
     pub fn get_or<T: Any>(&self, compute: impl FnOnce() -> T) -> Rc<T> {
         self.get().unwrap_or_else(|| {
             let value = Rc::new(compute());

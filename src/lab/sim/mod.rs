@@ -1,4 +1,5 @@
-//! The simulated world, with one file for each force that acts in it, and the timeline that records a run.
+//! The simulator, which has one file for each part of the environment, such as the network, clocks and faults, and
+//! the timeline that records a run.
 
 mod change;
 mod clients;

@@ -2,10 +2,10 @@
 
 use crate::model::NodeId;
 
-/// The largest `nth` that a message can have.
+/// The largest sequence number (`nth`) that a message can have on its link.
 pub const NTH_MAX: u32 = (1 << 31) - 1;
 
-/// The name of a message: the `nth` of its kind from one node to another.
+/// Identifies a message as the `nth` of its kind from one node to another.
 ///
 /// Messages on other links and of other kinds are not counted; lost and late ones are. Copies, and messages
 /// that are sent only in answer to a copy, are counted separately. So a message keeps its name, whatever
@@ -26,18 +26,18 @@ pub struct MessageName {
     pub copy: bool,
 }
 
-/// The message that an intervention applies to.
+/// Selects the message that a manual action applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Which {
     /// A message given by its name.
     Named(MessageName),
-    /// A message given by its number in the run, from 1, copies included. Documents written before
-    /// messages had names use it, so a message that a protocol did not send then has no number.
+    /// A message given by its position in the run, counting from 1 and including duplicates. Only older scenario
+    /// files use this form, so messages that were added to a protocol later have no number.
     Numbered(u32),
 }
 
 impl MessageName {
-    /// The name as a number, in the order of names.
+    /// Packs the name into a `u64`, preserving the order of names.
     #[must_use]
     pub const fn packed(self) -> u64 {
         let Self { from, to, kind, nth, copy } = self;

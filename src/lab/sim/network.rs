@@ -1,4 +1,5 @@
-//! Messages under way. Each envelope stores its whole course, so that drawing need not work it out again.
+//! In-flight messages. Each envelope stores the message's timing and outcome, so the diagram does not have to
+//! recompute them.
 
 use super::delay::Delay;
 use super::distances::Distances;
@@ -13,48 +14,48 @@ use crate::model::{Fact, NodeId, Numbering, Span, Spec, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A message under way.
+/// The metadata of an in-flight message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Envelope {
-    /// Its number for older documents, from 1; 0 if it has none.
+    /// The number by which older scenario files refer to the message, counting from 1. It is 0 if there is none.
     pub(super) number: u32,
     /// The sender.
     pub from: NodeId,
     /// The recipient.
     pub to: NodeId,
-    /// See [`MessageName::kind`].
+    /// The kind of protocol message. See [`MessageName::kind`].
     pub kind: u8,
-    /// See [`MessageName::nth`].
+    /// The message's number among those of its kind on its link, from 1. See [`MessageName::nth`].
     pub nth: u32,
-    /// See [`MessageName::copy`].
+    /// Whether the message is a duplicate or a response to a duplicate. See [`MessageName::copy`].
     pub copy: bool,
-    /// The time at which it was sent.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// The time at which it arrives or is lost.
+    /// The time at which the message arrives or is lost.
     pub arrives: Time,
-    /// The time span in which it stands still, if it is held by hand.
+    /// The interval during which the message is held manually, if any.
     pub held: Option<(Time, Time)>,
-    /// The reason for its loss, if it will be lost.
+    /// Why the message will be lost, or `None` if it will arrive.
     pub lost: Option<Loss>,
-    /// The message as a fact: its code and values.
+    /// A summary of the message: its type code and numeric arguments.
     pub brief: Fact,
-    /// The connection of a FIFO link that it was sent on.
+    /// The FIFO link's connection number at the time of sending.
     pub(super) connection: u32,
-    /// Whether it is delivered by hand, even if the network would lose it.
+    /// Whether the message is delivered manually, even if the network would lose it.
     pub(super) by_hand: bool,
-    /// The trace record of its sending.
+    /// The index of the trace record in which the message was sent.
     pub(super) record: u32,
 }
 
 impl Envelope {
-    /// The name of the message.
+    /// Returns the identifier by which manual actions refer to this message.
     #[must_use]
     pub const fn name(&self) -> MessageName {
         let Self { from, to, kind, nth, copy, .. } = *self;
         MessageName { from, to, kind, nth, copy }
     }
 
-    /// Loses the message by hand at the given time, unless it will be lost anyway.
+    /// Drops the message manually at the given time, unless it will be lost anyway.
     fn drop_at(&mut self, at: Option<Time>) {
         if let Some(at) = at.filter(|_| self.lost.is_none()) {
             self.lost = Some(Loss::Hand);
@@ -72,14 +73,14 @@ struct Link {
     connection: u32,
     /// The arrival time of the last message on this connection.
     last_arrival: Time,
-    /// The arrival time of the last message that is delivered by hand; a new connection waits for it too.
+    /// The arrival time of the last manually delivered message. Even messages on a new connection wait for it.
     last_by_hand: Time,
-    /// The time until which a message of this connection, and all behind it, are held by hand.
+    /// The time until which a manual hold blocks this connection.
     held_until: Time,
 }
 
 impl Link {
-    /// Settles the time at which a message arrives or disappears, once its fate is known.
+    /// Finalises the time at which a message arrives or is lost, once its outcome is known.
     #[inline]
     fn take_on(&mut self, envelope: &mut Envelope, fifo: bool) {
         if fifo {
@@ -122,16 +123,16 @@ impl Link {
 pub(super) struct Network {
     nodes: usize,
     links: Vec<Link>,
-    /// A time from which on no link is held by hand.
+    /// A time after which no link is held manually.
     pub(super) held_until: Time,
-    /// The kind of each message, by its code.
+    /// Maps a message's type code to the message kind under which it is counted. Several codes can share a kind.
     kinds: Arc<[u8]>,
-    /// The delays that kinds of messages have for themselves, by kind.
+    /// The delays that override the link's delay for specific kinds of message.
     own: Arc<[(u8, Delay)]>,
     pub(super) distances: Distances,
-    /// For each link and kind, the number of messages sent and the number of copies.
+    /// For each link and message kind, the number of original messages sent and the number of duplicates.
     sent: Vec<[u32; 2]>,
-    /// Whether messages sent now are sent only because a copy has arrived.
+    /// Whether messages that are sent now are responses to a duplicate.
     pub(super) echoes: bool,
     envelopes: Vec<Option<Envelope>>,
     free: Vec<u32>,
@@ -166,8 +167,8 @@ impl Network {
         }
     }
 
-    /// Draws the fate of a message and puts it on its link. Returns its slot, and that of its
-    /// duplicate if there is one.
+    /// Samples a message's delay, loss and duplication, and puts it on its link. Returns its slot, and the
+    /// duplicate's slot if there is one.
     pub(super) fn send(
         &mut self,
         plan: &Plan,
@@ -179,7 +180,7 @@ impl Network {
     ) -> (u32, Option<u32>) {
         let (place, kind, slot) = (self.place(from, to), self.kinds[usize::from(brief.code)], self.vacancy());
         let counts = &mut self.sent[place * self.kinds.len() + usize::from(kind)];
-        // An envelope is large, so it is filled in where it stays.
+        // Envelopes are large, so build this one in place.
         let envelope = self.envelopes[slot as usize].insert(Envelope {
             number: self.numbers.of(numbering, (from, to), self.nodes),
             from,
@@ -225,14 +226,14 @@ impl Network {
         (slot, twin.map(|twin| self.hold(twin)))
     }
 
-    /// The [number](MessageName::nth) that a message with this code gets if it is sent now; `None` if it is counted among
-    /// the copies.
+    /// Returns the [sequence number](MessageName::nth) that the link's next message of type `code` would get, or
+    /// `None` if the sender is responding to a duplicate.
     pub(super) fn next_nth(&self, from: NodeId, to: NodeId, code: u8) -> Option<u32> {
         let kind = usize::from(self.kinds[usize::from(code)]);
         (!self.echoes).then(|| self.sent[self.place(from, to) * self.kinds.len() + kind][0] + 1)
     }
 
-    /// A slot without an envelope.
+    /// Returns a free slot for an envelope, adding one if necessary.
     fn vacancy(&mut self) -> u32 {
         self.free.pop().unwrap_or_else(|| {
             self.envelopes.push(None);
@@ -268,12 +269,12 @@ impl Network {
         from != to && connection != self.links[self.place(from, to)].connection
     }
 
-    /// Whether a message sent now on a FIFO link would wait behind one that is held by hand.
+    /// Whether a message sent now on a FIFO link would wait behind a manually held message.
     pub(super) fn is_blocked(&self, from: NodeId, to: NodeId, now: Time) -> bool {
         now < self.links[self.place(from, to)].held_until
     }
 
-    /// A message was lost on a FIFO link: breaks its connection, so that the messages behind it are lost too.
+    /// Resets a FIFO link's connection after a message is lost, so that the messages behind it are lost too.
     pub(super) fn break_behind(&mut self, envelope: &Envelope) {
         if envelope.from != envelope.to && !self.is_broken(envelope) {
             let place = self.place(envelope.from, envelope.to);
@@ -294,42 +295,42 @@ impl Network {
         from.index() * self.nodes + to.index()
     }
 
-    /// The approximate size of a copy in bytes.
+    /// Returns the approximate memory that a clone of the network takes, in bytes.
     pub(super) fn weight(&self) -> usize {
         self.links.len() * size_of::<Link>()
             + self.sent.len() * size_of::<[u32; 2]>()
             + self.envelopes.len() * size_of::<Option<Envelope>>()
     }
 
-    /// All messages under way with their slots, in no particular order.
+    /// Returns all in-flight messages with their slots, in no particular order.
     pub(super) fn in_flight(&self) -> impl Iterator<Item = (usize, &Envelope)> {
         let slots = self.envelopes.iter().enumerate();
         slots.filter_map(|(slot, envelope)| Some((slot, envelope.as_ref()?)))
     }
 }
 
-/// Counts a message of a kind on a link, or a copy of one, and returns its number.
+/// Increments the count of original or duplicate messages, and returns the new count.
 const fn next(counts: &mut [u32; 2], copy: bool) -> u32 {
     let count = &mut counts[copy as usize];
     *count += 1;
     *count
 }
 
-/// The interventions by hand, by the message that they apply to.
+/// The manual actions, indexed by the message that they apply to.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Hands {
     by_message: BTreeMap<Which, Vec<Intervention>>,
 }
 
-/// The effects of interventions on a message besides changes of its own arrival.
+/// The effects of manual actions on a message, other than changing its arrival time.
 #[derive(Clone, Copy, Debug, Default)]
 struct Touched {
     /// The delay of the second copy after the first, if the message is duplicated.
     copied: Option<Span>,
     /// The time at which the message is dropped.
     dropped: Option<Time>,
-    /// Whether the message is dropped before the network can duplicate it. Documents that give
-    /// messages by number rely on it.
+    /// Whether the message is dropped before the network can duplicate it. Older scenario files that refer to
+    /// messages by number rely on this.
     alone: bool,
 }
 
@@ -344,8 +345,7 @@ impl Hands {
         Self { by_message }
     }
 
-    /// Applies the interventions on a message to its arrival. If several contradict each
-    /// other, the last one counts.
+    /// Applies a message's manual actions to its envelope. If they conflict, the last one wins.
     #[inline]
     fn touch(&self, envelope: &mut Envelope) -> Touched {
         if self.by_message.is_empty() { Touched::default() } else { self.apply(envelope) }

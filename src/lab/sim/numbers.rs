@@ -1,11 +1,12 @@
-//! The numbers by which older documents give messages: those that release 788d53ce gave them.
+//! Reproduces the message numbers of release 788d53ce, which older scenario files use to refer to messages.
 //!
-//! It counted all messages of a run from 1, copies and a node's messages to itself included. Where a protocol has
-//! since gained or lost a message to itself, [`Numbering`] keeps the numbers of the others.
+//! That release numbered all of a run's messages from 1, including duplicates and messages from a node to itself.
+//! If a protocol has since added or removed such a self-message, [`LegacyMessageNumbering`] keeps the other numbers
+//! unchanged.
 
 use crate::model::{NodeId, Numbering};
 
-/// Gives each message that is sent its number.
+/// Assigns a legacy number to each message that is sent.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counter {
     last: u32,
@@ -14,13 +15,13 @@ pub(super) struct Counter {
 }
 
 impl Counter {
-    /// The next number.
+    /// Allocates the next legacy message number.
     pub(super) const fn next(&mut self) -> u32 {
         self.last += 1;
         self.last
     }
 
-    /// The number of a message among `nodes` nodes; 0 if it has none.
+    /// Assigns a message's number in a cluster of `nodes` nodes. Returns 0 if the message has no number.
     #[inline]
     pub(super) fn of(&mut self, how: Numbering, (from, to): (NodeId, NodeId), nodes: usize) -> u32 {
         let round = match how {
@@ -40,18 +41,17 @@ impl Counter {
     }
 }
 
-/// Finds the place of a numbered message among all that are sent. Both count from 1.
+/// Maps a message's legacy number to its position among all sent messages. Both count from 1.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Places {
-    /// The numbers and places at which the difference between the two changes.
+    /// The legacy number and send position of each message at which the difference between those two values changes.
     shifts: Vec<(u32, u32)>,
-    /// The latest number, and its place.
     last: (u32, u32),
     sent: u32,
 }
 
 impl Places {
-    /// Notes that a message with this number is sent; 0 if it has none.
+    /// Records a sent message. `number` is 0 if it has no legacy number.
     #[inline]
     pub(super) fn note(&mut self, number: u32) {
         self.sent += 1;
@@ -63,7 +63,8 @@ impl Places {
         }
     }
 
-    /// `None` if no message that is sent has the number. Without any notes, places are numbers.
+    /// Returns the position of the message with this number, or `None` if no sent message has it. If nothing has
+    /// been recorded, positions equal numbers.
     pub(super) fn of(&self, number: u32) -> Option<u32> {
         let next = self.shifts.partition_point(|(from, _)| *from <= number);
         let (from, first) = self.shifts[..next].last().copied().unwrap_or_default();

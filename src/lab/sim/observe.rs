@@ -1,4 +1,4 @@
-//! The view that an observer of a run has: the nodes, and the step that was just taken.
+//! The interface through which checkers observe a run's nodes and steps.
 
 use super::clients::Operation;
 use crate::model::{
@@ -11,28 +11,29 @@ use crate::quorum::{Phase, Rule};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Gathered {
-    /// The node that gathered it.
+    /// The node that collected the votes.
     pub by: NodeId,
-    /// The phase that needed it.
+    /// The phase that required the quorum.
     pub phase: Phase,
-    /// The term or ballot, packed.
+    /// The term, or the ballot packed into one number, in which the quorum was reached.
     pub epoch: u32,
-    /// The nodes that had said yes when it was complete.
+    /// The nodes that had agreed when the quorum was reached.
     pub members: NodeSet,
-    /// Their votes, and those of all nodes, by the rule of that time.
+    /// The members' weight and the total weight, under the rule in effect at the time.
     pub votes: (crate::model::Weight, crate::model::Weight),
-    /// The time at which it was complete.
+    /// The time at which the quorum was reached.
     pub at: Time,
-    /// The event that completed it.
+    /// The index of the event that completed the quorum.
     pub event: u32,
-    /// The first and the last entry of the log that it stored, if it stored any.
+    /// The first and last log index that the quorum stored, if any.
     pub slots: Option<(Index, Index)>,
-    /// The value that it was for, if that is known.
+    /// The value that the quorum voted for, if known.
     pub value: Option<Value>,
 }
 
 impl Gathered {
-    /// Whether the quorum stored a slot, or is not about slots.
+    /// Whether the quorum stored the log entry at `slot`. Always true for a quorum that stores no entries, such as
+    /// an election quorum.
     #[must_use]
     pub fn covers(&self, slot: Index) -> bool {
         self.slots.is_none_or(|(first, last)| (first..=last).contains(&slot))
@@ -68,7 +69,7 @@ pub trait Nodes {
     fn rule_of(&self, _node: NodeId) -> Rule {
         self.rule().clone()
     }
-    /// All quorum rules that may have been in force so far, the first one first.
+    /// Returns all quorum rules that may have been in effect so far, oldest first.
     fn rules(&self) -> Vec<Rule> {
         vec![self.rule().clone()]
     }
@@ -77,13 +78,13 @@ pub trait Nodes {
         let up = self.up();
         if up.contains(node) { up } else { NodeSet::EMPTY }
     }
-    /// The quorums that nodes have gathered so far, in order; `None` where there is no run, as in a search of
-    /// states. The run is replayed for this, so it is meant for the witness of a violation; a very long run lists none.
+    /// Returns the quorums reached so far, in order, or `None` if there is no run, as in the model checker. This
+    /// replays the run, so use it only to build the witness of a violation. A very long run lists no quorums.
     fn quorums(&self) -> Option<Vec<Gathered>> {
         None
     }
-    /// All votes for a slot that were sent so far, each with its signers. The run is replayed for this, as for
-    /// [`Self::quorums`]; there are none if that is not possible.
+    /// Returns all signed votes sent so far for a log slot, each with its signers. Like [`Self::quorums`], this
+    /// replays the run, and the list is empty if that is not possible.
     fn signed(&self, _slot: Index) -> Vec<(SignedVote, NodeSet)> {
         Vec::new()
     }
@@ -97,7 +98,8 @@ pub trait Nodes {
     fn stalled_disks(&self) -> NodeSet {
         NodeSet::EMPTY
     }
-    /// The longest round trip between two nodes now, if that is slow.
+    /// Returns the longest current round-trip time between two nodes, or `None` if no round trip is slow enough to
+    /// explain timeouts.
     #[doc(hidden)]
     fn slow_round_trip(&self) -> Option<Span> {
         None
@@ -113,12 +115,12 @@ pub trait Nodes {
     }
 }
 
-/// A step of a run: a node took an input, or started.
+/// A step of a run, in which a node handled an input or started.
 #[derive(Clone, Copy, Debug)]
 pub struct Step<'a> {
     /// The time of the step.
     pub at: Time,
-    /// The event of the step, by its place in the run.
+    /// The index of the step's event.
     pub event: u32,
     /// The node that took the step.
     pub node: NodeId,
@@ -131,20 +133,20 @@ pub struct Step<'a> {
     pub booted: bool,
 }
 
-/// A call or an answer in the clients' history.
+/// An invocation or a response in the client history.
 #[derive(Clone, Copy, Debug)]
 pub struct Heard<'a> {
-    /// The time of the call or the answer.
+    /// The time of the invocation or response.
     pub at: Time,
-    /// The event, by its place in the run.
+    /// The index of the event.
     pub event: u32,
     /// The index of the operation in the history.
     pub place: u32,
-    /// The operation: with its outcome if this is the answer, without it if this is the call.
+    /// The operation, which has an outcome only if this event is the response.
     pub operation: &'a Operation,
 }
 
-/// An observer of a run. It is called after every step of a node, and whenever a client calls or is answered.
+/// An observer of a run. It is called after every step of a node, and for every client invocation and response.
 pub trait Observer {
     /// Examines the nodes after a step.
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>);
@@ -161,33 +163,33 @@ pub trait Observer {
     /// Called at the time `at`, just before a client is answered, so that deadlines that have
     /// passed count as missed.
     fn pass(&mut self, _nodes: &dyn Nodes, _at: Time) {}
-    /// Receives a call or an answer of a client.
+    /// Handles a client's invocation or response.
     fn heard(&mut self, _heard: &Heard<'_>) {}
-    /// The work done so far, where it takes longer than a few steps of nodes: in events that take as long.
+    /// Returns the cost of any expensive checking so far, measured in simulation events that would take as long.
     fn effort(&self) -> u64 {
         0
     }
-    /// Called at the end of the run, up to which nothing more happens.
+    /// Called at the run's end time, after the last event.
     fn end(&mut self, _nodes: &dyn Nodes, _at: Time, _event: u32) {}
     /// The violations found so far, in the order of time.
     fn violations(&self) -> &[Violation];
-    /// The properties that did not come true in time so far, in the order of their deadlines.
+    /// Returns the liveness deadlines missed so far, in chronological order.
     fn stuck(&self) -> &[Stuck] {
         &[]
     }
-    /// The deadlines that are still missed at the end of the run, each with what is missing then. Before the end, all
-    /// that were missed.
+    /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
+    /// Before the end, it returns all missed deadlines.
     #[doc(hidden)]
     fn overdue(&self) -> &[Stuck] {
         self.stuck()
     }
-    /// The longest time that the protocol may take for anything, once conditions no longer change.
+    /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
     #[doc(hidden)]
     fn patience(&self) -> Span {
         Span(0)
     }
-    /// After the end of the run, hands some of its open goals over to a new observer, with deadlines that begin at `calm`.
-    /// This works only once. Goals that concern clients are never handed over.
+    /// Moves the selected unmet liveness goals of a finished run to a new observer, with deadlines that start at
+    /// the given time. This works only once. Goals that concern clients are never moved.
     #[doc(hidden)]
     fn take_goals(
         &self,
@@ -196,15 +198,16 @@ pub trait Observer {
     ) -> Option<Box<dyn Observer>> {
         None
     }
-    /// The stretches of the run so far in which a property could not be judged.
+    /// Returns the periods so far in which a check was inconclusive.
     fn undecided(&self) -> &[Undecided] {
         &[]
     }
-    /// What signed votes prove about the first fork, if there is one so far.
+    /// Returns what signed votes prove about the first fork (conflicting decisions), or `None` if there has been no
+    /// fork.
     fn evidence(&self) -> Option<&Evidence> {
         None
     }
-    /// All properties that are checked, and what became of each so far.
+    /// Returns all checked properties with their current status.
     fn standings(&self) -> Vec<Standing> {
         Vec::new()
     }

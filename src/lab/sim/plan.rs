@@ -1,4 +1,4 @@
-//! The conditions of a run. Together with the protocol's own configuration, they determine it completely.
+//! The simulator's input. Together with the protocol's configuration, it fully determines a run.
 
 use super::change::Change;
 use super::clients::ClientPlan;
@@ -10,10 +10,11 @@ use crate::model::{NodeSet, Span, Term, Time};
 use crate::quorum::Rule;
 use crate::sim::FaultType;
 
-/// The number of messages between nodes that an answer, or another goal, may need one after another.
+/// The number of sequential messages between nodes that answering a request, or meeting another liveness goal, may
+/// take.
 const HOPS: u64 = 12;
 
-/// The conditions of a run. The same plan and configuration give the same run, event for event.
+/// The simulator's input. The same plan and protocol configuration always produce exactly the same events.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
     /// The quorum rule at the start; it also gives the number of nodes.
@@ -24,20 +25,20 @@ pub struct Plan {
     pub network: Network,
     /// The time that a write to disk takes.
     pub disk: Delay,
-    /// The clock of each node; nodes beyond the list have an exact one.
+    /// Each node's clock. Nodes beyond the end of the list have perfect clocks.
     pub clocks: Vec<Clock>,
-    /// The terms of the entries that each node starts with, if its protocol keeps a log; nodes beyond the list start
-    /// with none.
+    /// The terms of each node's initial log entries, if the protocol has a log. Nodes beyond the end of the list
+    /// start with an empty log.
     pub logs: Vec<Vec<Term>>,
     /// The faults, each with its time.
     pub faults: Vec<Fault>,
-    /// The interventions by hand.
+    /// The manual actions.
     pub interventions: Vec<Intervention>,
     /// The planned changes of the quorum rule.
     pub changes: Vec<Change>,
     /// The clients and their requests.
     pub clients: Vec<ClientPlan>,
-    /// Whether timers run out only by hand. Clients do not retry either, nor follow redirects.
+    /// Whether timers only fire manually. If so, clients also never retry or follow redirects.
     pub timers_by_hand: bool,
 }
 
@@ -46,19 +47,18 @@ pub struct Plan {
 pub struct Network {
     /// The delay of a message from one node to another.
     pub delay: Delay,
-    /// The kinds of messages that have a delay of their own, by name. A protocol without messages of that name
-    /// ignores it.
+    /// Delay overrides for specific kinds of message, by name. Names that the protocol does not use are ignored.
     pub own: Vec<(&'static str, Delay)>,
-    /// The time that a request or an answer takes between a client and a node near it.
+    /// The delay of a request or response between a client and a node that it reaches directly.
     pub clients: Delay,
     /// The share of messages that are lost, in parts per million.
     pub loss_ppm: u32,
     /// The share of messages that arrive twice, in parts per million.
     pub duplicate_ppm: u32,
-    /// Whether links behave like TCP: messages arrive in order, and none is lost or duplicated (a random loss
-    /// costs a resend). A crash of either end, a cut or a drop by hand breaks the connection: messages that
-    /// are still under way on it are lost, and later ones use a new connection. While a cut lasts, every
-    /// message on the link is lost.
+    /// Whether links behave like TCP. Messages then arrive in order and without duplicates, and a random loss only
+    /// causes a retransmission. A crash at either end, a cut or a manual drop breaks the connection, which loses
+    /// the messages in flight. Later messages use a new connection. While a link is cut, all messages on it are
+    /// lost.
     pub fifo: bool,
 }
 
@@ -88,7 +88,7 @@ impl Network {
         bounds.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1))).unwrap_or_default()
     }
 
-    /// See [`Delay::seldom_exceeded`]: for the slowest kind of message.
+    /// Returns a rarely exceeded delay for the slowest kind of message. See [`Delay::seldom_exceeded`].
     #[must_use]
     pub fn seldom_exceeded(&self, hardly: bool) -> Span {
         self.delays().map(|delay| delay.seldom_exceeded(hardly)).max().unwrap_or_default()
@@ -96,8 +96,8 @@ impl Network {
 }
 
 impl Plan {
-    /// The time from which the conditions of a run up to `end` no longer change: every fault that ends has
-    /// ended, every fault that lasts has begun, and no message or timer is touched by hand any more.
+    /// Returns the time after which conditions are stable until `end`. By then, every temporary fault has ended,
+    /// every permanent fault has started, and no more manual actions affect messages or timers.
     ///
     /// ```
     /// use quorate_lab::{model::{NodeId, Time}, quorum::Rule, sim::{Fault, FaultKind, Plan}};
@@ -122,7 +122,7 @@ impl Plan {
             | Intervention::PutOff { at, .. } => Some(*at),
             // A message that is never released is as good as lost.
             Intervention::Hold { at, until, .. } => Some(until.unwrap_or(*at)),
-            // A late or duplicated message is like any other delay, and a request is no failure.
+            // A delayed or duplicated message is just ordinary latency, and a request is not a fault.
             Intervention::Delay { .. } | Intervention::Duplicate { .. } | Intervention::Propose { .. } => {
                 None
             }
@@ -131,8 +131,8 @@ impl Plan {
         windows.chain(hands).chain(changes).filter(|at| *at < end).max().unwrap_or(Time(0))
     }
 
-    /// The time needed by the messages that an answer, or another goal, may need one after another. It
-    /// includes all permanent causes of delay, and clocks that jump back meanwhile.
+    /// Returns the time allowed for the chain of messages that answers a request or meets another liveness goal. It
+    /// includes all permanent sources of delay, and any backward clock jumps.
     #[must_use]
     pub fn hops(&self) -> Span {
         let by_hand = self.interventions.iter().map(|hand| match hand {
@@ -149,20 +149,18 @@ impl Plan {
             _ => 0,
         });
         let added = by_hand.max().unwrap_or(0) + slow.max().unwrap_or(0);
-        // One of the messages is given an extremely long delay: on a link that keeps the order, all
-        // later ones wait for it.
+        // Allow one message an extreme delay, because on a FIFO link all later messages wait for it.
         let all = (self.way(false) + added).saturating_mul(HOPS).saturating_add(self.way(true));
         Span(all.saturating_add(self.put_back()))
     }
 
-    /// The time in µs until a message has arrived and its contents are on disk. It is exceeded rarely, or
-    /// almost never if `hardly` is set.
+    /// Returns a rarely exceeded bound on the time to deliver a message and write it to disk. If `hardly` is set,
+    /// the bound is almost never exceeded.
     fn way(&self, hardly: bool) -> u64 {
         self.seldom_exceeded(hardly).0 + self.disk.seldom_exceeded(hardly).0
     }
 
-    /// The time until another node has answered a message that it must write to disk first.
-    /// It is exceeded rarely.
+    /// Returns a rarely exceeded bound on a round trip to another node, including one disk write.
     #[must_use]
     pub fn round_trip(&self) -> Span {
         Span(2 * self.seldom_exceeded(false).0 + self.disk.seldom_exceeded(false).0)
@@ -181,9 +179,9 @@ impl Plan {
         self.clocks.iter().map(|clock| clock.true_span(back)).fold(back, Span::max).0
     }
 
-    /// The longest time that a client needs to find a working node after its first request failed. It asks
-    /// the nodes in turn, including those that never come back. `retries` says whether it may repeat a
-    /// change at another node.
+    /// Returns the longest time that a client needs to find a working node after its first attempt fails. The
+    /// client tries the nodes in turn, including those that never recover. `retries` says whether it may retry a
+    /// write at another node.
     #[must_use]
     pub fn asking(&self, retries: bool) -> Span {
         let permanent = self.fault_specs().into_iter().filter(|fault| fault.until.is_none());
@@ -193,10 +191,10 @@ impl Plan {
         Span(2 * way + retry * (2 + gone.len() as u64))
     }
 
-    /// The time that a client waits for an answer before it asks another node. A client that is located at a
-    /// node also waits for the way to the other nodes and back. If it may not repeat a change at another
-    /// node, it would go on without an answer, and a read would interfere with the unfinished change; so it
-    /// waits at least as long as the messages between nodes may take.
+    /// Returns how long a client waits for a reply before it tries another node. A co-located client also allows
+    /// for the round trip to other nodes. A client that cannot retry writes waits at least as long as the messages
+    /// between nodes may take, because it would otherwise move on and its next read would interfere with the
+    /// unfinished write.
     pub(super) fn patience(&self, client: &ClientPlan, retries: bool) -> Span {
         let least = if retries { 0 } else { self.way(false).saturating_mul(HOPS) };
         let wait = client.retry.max(Span(least));
@@ -214,14 +212,14 @@ impl Plan {
         Span(wait.0.saturating_add(links))
     }
 
-    /// The quorum rule with this number: 0 for the one at the start, from 1 on for the planned changes.
+    /// Returns the quorum rule at an index, where 0 is the initial rule and the planned changes start at 1.
     #[must_use]
     pub fn rule_at(&self, place: u8) -> &Rule {
         let change = usize::from(place).checked_sub(1).and_then(|place| self.changes.get(place));
         change.map_or(&self.rule, |change| &change.rule)
     }
 
-    /// Ideal conditions: default links, instant disks, exact clocks, no faults and no clients.
+    /// Creates a plan with ideal conditions: default links, instant disks, perfect clocks, no faults and no clients.
     #[must_use]
     pub fn calm(rule: Rule, seed: u64) -> Self {
         Self {

@@ -4,8 +4,8 @@ use crate::model::Time;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
-/// The time of an event (64 bits), its place in the order of scheduling, which breaks ties (32), and its slot
-/// in the slab (32). As a single number, keys compare in one step.
+/// An event's time (64 bits), tie-breaking sequence number (32 bits) and slab slot (32 bits), packed into one
+/// integer for fast comparison.
 type Key = u128;
 
 const fn key(at: Time, seq: u32, slot: u32) -> Key {
@@ -24,22 +24,22 @@ const fn slot_of(key: Key) -> u32 {
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
     heap: BinaryHeap<Reverse<Key>>,
-    /// The keys of events that were scheduled without a delay, such as a node's messages to itself. They come in order,
-    /// and would each travel the whole height of the heap twice.
+    /// The keys of events scheduled with no delay, such as a node's messages to itself. They are already in order,
+    /// so they bypass the heap, where each would be sifted all the way up and down.
     immediate: VecDeque<Key>,
     /// The time of the last event that was removed.
     now: Time,
     slab: Vec<E>,
     free: Vec<u32>,
-    /// The tie-breaking number of the next event that is scheduled in the ordinary way.
+    /// The tie-breaking sequence number of the next event that is scheduled with `push`.
     seq: u32,
-    /// The tie-breaking number of the next event that is scheduled ahead of the ordinary ones.
+    /// The tie-breaking sequence number of the next event that is scheduled with `push_ahead`.
     seq_ahead: u32,
 }
 
-/// The first number of ranked events; smaller ones are for events scheduled ahead.
+/// The first tie-breaking sequence number for events scheduled with `push_ranked`. Lower numbers are for events
+/// scheduled with `push_ahead`.
 const SEQ_RANKED: u32 = 1 << 29;
-/// The first number of ordinary events.
 const SEQ_FIRST: u32 = 1 << 30;
 
 impl<E: Copy> Queue<E> {
@@ -64,7 +64,8 @@ impl<E: Copy> Queue<E> {
         self.schedule(at, slot);
     }
 
-    /// Not inlined, so that [`Self::push`] is, and builds the event in its slot.
+    /// Enqueues a stored event. This is not inlined, so that [`Self::push`] can be inlined and build the event
+    /// directly in its slot.
     #[inline(never)]
     fn schedule(&mut self, at: Time, slot: u32) {
         let key = key(at, self.seq, slot);
@@ -83,14 +84,15 @@ impl<E: Copy> Queue<E> {
         self.seq_ahead += 1;
     }
 
-    /// Schedules an event after those of the same time that are scheduled ahead, and before the ordinary ones. Its `rank`
-    /// breaks ties, so its position does not depend on when it is scheduled.
+    /// Schedules an event between simultaneous events from `push_ahead` and those from `push`. Ties are broken by
+    /// `rank`, so the order does not depend on when the event was scheduled.
     pub(super) fn push_ranked(&mut self, at: Time, rank: u32, event: E) {
         let key = key(at, SEQ_RANKED + rank, self.store(event));
         self.heap.push(Reverse(key));
     }
 
-    /// Removes the events that match, all of which must be ranked. Their slots are not used again.
+    /// Removes the matching events, which must all have been scheduled with `push_ranked`. Their slab slots are not
+    /// reused.
     pub(super) fn cancel_ranked(&mut self, matches: impl Fn(&E) -> bool) {
         self.heap.retain(|Reverse(key)| !matches(&self.slab[slot_of(*key) as usize]));
     }
@@ -122,7 +124,7 @@ impl<E: Copy> Queue<E> {
         Some((self.now, &self.slab[slot as usize]))
     }
 
-    /// Frees the slot of the next event, and returns it.
+    /// Dequeues the next event at or before `until`, and frees and returns its slot.
     fn release_next(&mut self, until: Time) -> Option<u32> {
         let key = self.first().filter(|key| time_of(*key) <= until)?;
         if self.immediate.front() == Some(&key) {
@@ -155,7 +157,7 @@ impl<E: Copy> Queue<E> {
         self.heap.len() + self.immediate.len()
     }
 
-    /// The approximate size of a copy in bytes.
+    /// Returns the approximate memory that a clone of the queue takes, in bytes.
     pub(super) fn weight(&self) -> usize {
         self.len() * size_of::<Key>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
     }

@@ -1,7 +1,8 @@
-//! Random numbers, with a separate stream for each force and each place it acts on.
+//! Deterministic random numbers, with a separate stream for each link, timer, disk and client.
 //!
-//! A draw depends only on the seed, the force, the place and the number of earlier draws there. A fault that
-//! is added on one link therefore leaves the delays of all other links and all time-outs as they were.
+//! A random value depends only on the seed, the kind of source, the specific link or node, and how often that
+//! source has been used. Adding a fault on one link therefore leaves all timeouts and all other links' delays
+//! unchanged.
 
 use crate::model::{Span, SpanRange};
 
@@ -20,7 +21,7 @@ pub enum Force {
     Disk = 3,
     /// The choices of a client.
     Client = 4,
-    /// The faults of a generated storm.
+    /// Randomly generated faults.
     Storm = 5,
     /// The schedules that a search tries.
     Search = 6,
@@ -45,7 +46,8 @@ const fn split_mix(seed: u64, nth: u64) -> u64 {
 }
 
 impl Stream {
-    /// The stream of a force at a place (a link, a node's timer, a client) for the `count`th draw there.
+    /// Creates the stream for the `count`th use of a source of randomness. `place` identifies the specific link,
+    /// timer or client.
     #[must_use]
     #[inline]
     pub fn of(seed: u64, force: Force, place: u32, count: u32) -> Self {
@@ -68,7 +70,7 @@ impl Stream {
         // Multiply and shift; the bias is below `bound` / 2^64.
         let bits = self.bits();
         match u32::try_from(bound) {
-            // The same result from two short products, because wasm has no wide multiplication.
+            // Compute the same result from two 64-bit products, because wasm has no 128-bit multiplication.
             Ok(_) => ((bits >> 32) * bound + (((bits & u64::from(u32::MAX)) * bound) >> 32)) >> 32,
             Err(_) => ((u128::from(bits) * u128::from(bound)) >> 64) as u64,
         }
@@ -85,7 +87,7 @@ impl Stream {
         ppm > 0 && self.below(1_000_000) < u64::from(ppm)
     }
 
-    /// A random length from a range, both ends included.
+    /// Returns a random duration from an inclusive range.
     #[inline]
     pub fn span(&mut self, range: SpanRange) -> Span {
         let width = range.most.0.saturating_sub(range.least.0);

@@ -1,4 +1,5 @@
-//! The one model of who can reach whom, and how fast. The checks, the recovery check and the outages all use it.
+//! Determines which nodes can reach each other, and how quickly. The property checks, the recovery check and the
+//! outage analysis all share this model.
 
 use super::faults::Weather;
 use super::plan::Plan;
@@ -6,10 +7,10 @@ use super::transit::RESENDS_MAX;
 use crate::model::{NodeId, NodeSet, Span};
 
 const PPM: u32 = 1_000_000;
-/// The round-trip time from which links can explain that requests keep timing out.
+/// The minimum round-trip time at which slow links are blamed for repeated timeouts.
 const SLOW: Span = Span::ms(100);
 
-/// The links between the nodes while some faults are in effect.
+/// The connectivity between nodes under a set of active faults.
 #[derive(Clone, Copy)]
 pub struct Reach<'a> {
     plan: &'a Plan,
@@ -19,7 +20,7 @@ pub struct Reach<'a> {
 }
 
 impl<'a> Reach<'a> {
-    /// The links while these faults of a plan are in effect.
+    /// Creates the connectivity for a plan and its currently active faults.
     #[must_use]
     pub fn new(plan: &'a Plan, faults: &'a Weather) -> Self {
         Self { plan, faults, up: NodeSet::full(plan.rule.nodes()).minus(faults.stopped()) }
@@ -31,7 +32,8 @@ impl<'a> Reach<'a> {
         (self.faults.loss_ppm() + self.plan.network.loss_ppm).min(PPM)
     }
 
-    /// Whether no message arrives at another node. Links that behave like TCP resend what is lost, so they are only slow.
+    /// Whether every message between nodes is lost. This is never true for TCP-like links, which retransmit and are
+    /// merely slow.
     #[must_use]
     pub fn loses_all(self) -> bool {
         !self.plan.network.fifo && self.loss_ppm() == PPM
@@ -49,19 +51,19 @@ impl<'a> Reach<'a> {
         self.up.iter().filter(|other| self.up.contains(node) && self.is_open(node, *other)).collect()
     }
 
-    /// Those of them whose replies also arrive.
+    /// Returns the nodes that can exchange messages with `node` in both directions, including itself.
     #[must_use]
     pub fn peers(self, node: NodeId) -> NodeSet {
         self.receivers(node).iter().filter(|other| self.is_open(*other, node)).collect()
     }
 
-    /// Those of them whose replies take less than some time.
+    /// Returns the connected peers whose round-trip time is less than `time`.
     #[must_use]
     pub fn peers_within(self, node: NodeId, time: Span) -> NodeSet {
         self.peers(node).iter().filter(|peer| *peer == node || self.round_trip(node, *peer) < time).collect()
     }
 
-    /// The lengths of the round trips between peers that are slow, the shortest first.
+    /// Returns the distinct slow round-trip times between connected nodes, in ascending order.
     #[must_use]
     pub fn slow_round_trips(self) -> Vec<Span> {
         let of_node = |node| {
@@ -76,7 +78,8 @@ impl<'a> Reach<'a> {
         slow
     }
 
-    /// The time for a message to another node and its reply, with slow links and resent packets. It is seldom exceeded.
+    /// Returns a rarely exceeded bound on the round-trip time between two nodes, including slow-link faults and
+    /// retransmissions.
     fn round_trip(self, node: NodeId, other: NodeId) -> Span {
         let loss = if self.plan.network.fifo { self.loss_ppm() } else { 0 };
         let resends = loss.checked_div(PPM - loss).map_or(RESENDS_MAX, |mean| mean.min(RESENDS_MAX));

@@ -1,12 +1,12 @@
-//! The records of a trace. Each is packed into 32 bytes, in a layout that is private to this file:
-//! [`Record::new`] packs a [`Detail`], and [`Record::detail`] gives it back.
+//! The records of a trace. Each is packed into 32 bytes, in a layout that is private to this file. [`Record::new`]
+//! packs a [`RecordDetail`], and [`Record::detail`] unpacks it.
 
 use super::host::Health;
 use super::name::{MessageName, NTH_MAX};
 use crate::model::{ClientId, Command, Fact, Index, NodeId, Op, Outcome, RequestId, Span, Time, Value};
 use std::hash::Hasher;
 
-/// The kind of a record. Its [`Detail`] says more.
+/// The kind of a trace record. [`RecordDetail`] has its contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Kind {
@@ -16,9 +16,9 @@ pub enum Kind {
     Arrive,
     /// A message is lost.
     Vanish,
-    /// A timer runs out.
+    /// A timer fires.
     Timer,
-    /// A rule fires.
+    /// A node applies a protocol rule, which explains its actions.
     Because,
     /// The role or epoch of a node changes.
     Role,
@@ -32,7 +32,7 @@ pub enum Kind {
     Crash,
     /// A node pauses.
     Pause,
-    /// A paused node goes on.
+    /// A paused node resumes.
     Resume,
     /// A fault begins or ends.
     Fault,
@@ -42,11 +42,11 @@ pub enum Kind {
     Return,
     /// A message between a client and a node is lost.
     Unheard,
-    /// A timer is made to run out by hand, or is postponed.
+    /// A timer is fired or postponed manually.
     Hand,
-    /// The number that a node holds changes.
+    /// A node's numeric value changes, in protocols whose nodes converge on a number.
     Level,
-    /// The configuration of all nodes is changed by hand.
+    /// The configuration of all nodes is changed manually.
     Change,
 }
 
@@ -90,7 +90,7 @@ pub enum Loss {
     Down,
     /// The connection broke: an earlier message on it was lost, or one of its ends crashed.
     Broken,
-    /// An intervention by hand.
+    /// The message was dropped manually.
     Hand,
 }
 
@@ -118,7 +118,7 @@ impl Loss {
     }
 }
 
-/// The reason why an intervention on a timer has no effect.
+/// The reason why a manual action on a timer has no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Vain {
@@ -126,12 +126,12 @@ pub enum Vain {
     Paused = 1,
     /// The node is down.
     Down,
-    /// The timer to postpone does not run.
+    /// The timer to postpone is not running.
     Idle,
 }
 
 impl Vain {
-    /// The reason for a node with this health; `None` if it is up.
+    /// Returns why a manual timer action has no effect on a node with this health, or `None` if the node is up.
     pub(super) const fn of(health: Health) -> Option<Self> {
         match health {
             Health::Up => None,
@@ -150,43 +150,43 @@ impl Vain {
     }
 }
 
-/// The event that a record describes, at its node or in the whole cluster.
+/// The unpacked contents of a trace record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// The node sends a message.
     Send {
         /// The message.
         message: Fact,
-        /// The time that it needs to arrive.
+        /// The message's delay.
         takes: Span,
     },
     /// A message arrives at the node.
     Arrive {
-        /// The index of the record of its sending.
+        /// The index of the record in which the message was sent.
         sent: usize,
     },
     /// A message to the node is lost.
     Vanish {
-        /// The index of the record of its sending.
+        /// The index of the record in which the message was sent.
         sent: usize,
-        /// The reason.
+        /// The reason why the message was lost.
         why: Loss,
     },
-    /// A timer runs out.
+    /// A timer fires.
     Timer {
-        /// Its code.
+        /// The timer's index in the protocol's timers.
         timer: u8,
     },
-    /// A rule fires.
+    /// The node applies a protocol rule, which explains its actions.
     Because {
-        /// The rule and its facts.
+        /// The protocol rule and its arguments.
         rule: Fact,
     },
     /// The node's role, epoch or leadership changes.
     Role {
-        /// The code of the role.
+        /// The new role's index in the protocol's roles.
         role: u8,
-        /// The packed epoch.
+        /// The node's term, or its ballot packed into one number.
         epoch: u32,
         /// Whether the node leads.
         leads: bool,
@@ -209,13 +209,13 @@ pub enum Detail {
     },
     /// The node pauses.
     Pause,
-    /// The node goes on after a pause.
+    /// The node resumes after a pause.
     Resume,
     /// A fault begins or ends.
     Fault {
-        /// Its index in the plan.
+        /// The fault's index in the plan.
         which: usize,
-        /// Whether it begins.
+        /// True if the fault starts, and false if it ends.
         opens: bool,
     },
     /// A client sends a request to the node.
@@ -241,34 +241,34 @@ pub enum Detail {
         /// Whether a link is cut; otherwise the node is down.
         cut: bool,
     },
-    /// An answer of the node is lost, because a link is cut.
+    /// The node's response is lost because a link is cut.
     LostAnswer {
         /// The request.
         request: RequestId,
         /// The answer.
         outcome: Outcome,
     },
-    /// A timer is made to run out by hand, or is postponed.
+    /// A timer is fired or postponed manually.
     Hand {
-        /// Its code.
+        /// The timer's index in the protocol's timers.
         timer: u8,
-        /// The time by which it is postponed; 0 if it is made to run out.
+        /// How long the timer is postponed, or 0 if it is fired.
         put_off: Span,
-        /// The reason why the intervention has no effect; `None` if it has one.
+        /// Why the action had no effect, or `None` if it took effect.
         in_vain: Option<Vain>,
     },
-    /// The number that the node holds changes.
+    /// The node's numeric value changes, in protocols whose nodes converge on a number.
     Level {
         /// The new [`Inspection::level`], in billionths.
         ///
         /// [`Inspection::level`]: crate::model::Inspection::level
         level: i64,
     },
-    /// The configuration of all nodes is changed by hand.
+    /// The configuration of all nodes is changed manually.
     Change {
         /// The index of the planned change.
         which: usize,
-        /// Whether some node uses a rule from its log instead.
+        /// Whether some node ignores the change because it uses a quorum rule from its log.
         by_log: bool,
     },
 }
@@ -280,22 +280,22 @@ pub struct Record {
     pub at_us: u32,
     args: [u32; 4],
     link: u32,
-    /// For the three kinds about messages, the message's `nth`, and a bit that marks a copy.
+    /// For a record about a message, the message's sequence number on its link and a bit that marks a duplicate.
     message: u32,
     /// The kind of record.
     pub kind: Kind,
-    /// The node at which it happened.
+    /// The node at which the recorded event happened.
     pub node: NodeId,
-    /// The other end of a message; otherwise the node itself.
+    /// The other endpoint of a message, or the node itself for other records.
     pub peer: NodeId,
     code: u8,
 }
 
-/// The bit of [`Record::message`] that marks a copy.
+/// The bit of [`Record::packed_message_nth`] that marks a duplicate.
 const COPY: u32 = NTH_MAX + 1;
 
-/// The `code` of a [`Kind::Unheard`] that is an answer. A request has 1 if a link is cut, and 0 if the node is
-/// down.
+/// The `code` of a [`RecordKind::Unheard`] record for a lost response. A lost request uses 1 if a link is cut, and
+/// 0 if the node is down.
 const ANSWER: u8 = 2;
 
 impl Record {
@@ -336,7 +336,7 @@ impl Record {
         Self { at_us: at.0 as u32, args, link, message: 0, kind, node, peer: node, code }
     }
 
-    /// The record with the name and the other end of its message.
+    /// Adds a message's name and other endpoint to the record.
     #[must_use]
     #[inline]
     pub fn about(self, name: MessageName) -> Self {
@@ -388,13 +388,13 @@ impl Record {
         Time(self.at_us as u64)
     }
 
-    /// The message, if the node sends one.
+    /// Returns the message if this is a send record.
     #[must_use]
     pub fn sends(&self) -> Option<Fact> {
         if let Detail::Send { message, .. } = self.detail() { Some(message) } else { None }
     }
 
-    /// For a message that arrives or is lost, the index of the record of its sending.
+    /// If this record is a message's arrival or loss, returns the index of the record in which it was sent.
     #[must_use]
     pub fn sent(&self) -> Option<usize> {
         if let Detail::Arrive { sent } | Detail::Vanish { sent, .. } = self.detail() {
@@ -404,7 +404,7 @@ impl Record {
         }
     }
 
-    /// The rule, if one fires.
+    /// Returns the protocol rule that the node applied, or `None` for any other kind of record.
     #[must_use]
     pub fn rule(&self) -> Option<Fact> {
         if let Detail::Because { rule } = self.detail() { Some(rule) } else { None }
@@ -427,27 +427,27 @@ impl Record {
         if let Detail::Role { role, .. } = self.detail() { Some(role) } else { None }
     }
 
-    /// Whether the record says that its node leads from now on, or in another epoch.
+    /// Whether this record is a change of role or epoch after which the node is the leader.
     #[must_use]
     pub fn leads(&self) -> bool {
         matches!(self.detail(), Detail::Role { leads: true, .. })
     }
 
-    /// Whether another record has the same [`Detail`].
+    /// Whether another record has the same [`RecordDetail`].
     #[must_use]
     pub fn says_the_same(&self, other: &Self) -> bool {
         let said = |record: &Self| (record.kind, record.code, record.args, record.link);
         said(self) == said(other)
     }
 
-    /// A key that groups similar records: the kind, with the code of the rule, role or timer, or with whether
-    /// a fault begins or ends.
+    /// Returns a key for grouping similar records. It consists of the kind and a code, which identifies the rule,
+    /// role or timer, or says whether a fault starts or ends.
     #[must_use]
     pub const fn sort(&self) -> (u8, u8) {
         (self.kind as u8, self.code)
     }
 
-    /// The `nth` of the record's message, and whether it is a copy.
+    /// Returns the per-link sequence number of the record's message, and whether the message is a duplicate.
     pub(super) const fn place(&self) -> (u32, bool) {
         (self.message & !COPY, self.message & COPY != 0)
     }

@@ -1,4 +1,4 @@
-//! The record of a run: its trace, the clients' history, and an observer that follows it.
+//! Records a run's trace and client history, and notifies its observer.
 
 use super::clients::History;
 use super::network::Envelope;
@@ -9,7 +9,7 @@ use crate::model::{
     Cell, Command, Entry, Fact, InForce, Index, NodeId, Outcome, RequestId, Rule, Time, WritePath,
 };
 
-/// What a node needs to acknowledge a write, from an event on. It is kept beside the trace.
+/// A change in what a node needs in order to acknowledge a write. These changes are stored separately from the trace.
 #[derive(Clone, Debug)]
 pub struct PathChange {
     /// The time of the event.
@@ -18,11 +18,12 @@ pub struct PathChange {
     pub event: u32,
     /// The node.
     pub node: NodeId,
-    /// What it needs.
+    /// What the node now needs in order to acknowledge a write.
     pub path: WritePath,
-    /// The rule by which it counts quorums.
+    /// The node's quorum rule.
     pub rule: Rule,
-    /// The token of the lock that it believes it holds, and the time at which its own clock reaches the end of the lease.
+    /// The fencing token of the lock that the node believes it holds, and the true time at which its own clock will
+    /// show that the lease has expired.
     pub lock: Option<(u32, Time)>,
 }
 
@@ -35,22 +36,23 @@ pub struct Recorder {
     pub history: History,
     /// The observer that follows the run, if any.
     pub observer: Option<Box<dyn Observer>>,
-    /// The slots that the present step has decided.
+    /// The slots decided in the current step.
     pub(super) decided: Vec<(Index, Entry)>,
-    /// The number of the present event, for the digest and the observer.
+    /// The number of the current event.
     pub(super) event: u32,
-    /// The cells that nodes had when they lost their disks.
+    /// The state table cells that nodes held when they lost their disks.
     pub(super) erased_cells: Vec<Cell>,
     /// The changes of the nodes' write paths, in order.
     pub(super) paths: Vec<PathChange>,
-    /// The latest state of each node that `paths` has recorded.
+    /// Each node's state as last recorded in `write_path_changes`.
     pub(super) paths_now: Vec<PathState>,
 }
 
-/// What determines a [`PathChange`]. It is compared after every step.
+/// The state that is compared after every step to detect a [`WritePathChange`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct PathState {
-    /// `None` for [`WritePath::QUORUM`], so that protocols that never have another path compare nothing.
+    /// The write path. [`WritePath::QUORUM`] is stored as `None`, which makes the comparison trivial for protocols
+    /// that never use another path.
     pub(super) path: Option<WritePath>,
     pub(super) lock: Option<(u32, Time)>,
     pub(super) in_force: InForce,
@@ -58,7 +60,7 @@ pub(super) struct PathState {
 }
 
 impl Recorder {
-    /// Records the trace and the history, and passes what happens to the observer.
+    /// Creates a recorder that keeps a trace and a history, and notifies `observer`.
     #[must_use]
     pub fn new(observer: Option<Box<dyn Observer>>) -> Self {
         Self { trace: Some(Trace::default()), observer, ..Self::default() }
@@ -68,7 +70,7 @@ impl Recorder {
         self.trace.as_mut().map_or(0, |trace| trace.push(record))
     }
 
-    /// Records that a message is sent with `bulk` bytes besides its facts. Returns the index of the record.
+    /// Records that a message with a payload of `bulk` bytes is sent. Returns the index of the record.
     pub(super) fn sent(&mut self, envelope: &Envelope, bulk: u32) -> u32 {
         let Some(trace) = &mut self.trace else { return 0 };
         if envelope.from != envelope.to {
@@ -109,7 +111,7 @@ impl Recorder {
         }
     }
 
-    /// Records that a rule fires.
+    /// Records that a node has applied a protocol rule.
     #[inline]
     pub(super) fn because(&mut self, at: Time, node: NodeId, rule: &Fact) {
         if let Some(trace) = &mut self.trace {

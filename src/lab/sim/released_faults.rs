@@ -29,14 +29,14 @@ pub struct Fault {
 }
 
 impl Fault {
-    /// The fault with another start and the same length.
+    /// Returns a copy of the fault with a new start time and the same duration.
     #[must_use]
     pub fn moved_to(&self, from: Time) -> Self {
         let until = self.until.map(|until| from + (until - self.from));
         Self { from, until, ..self.clone() }
     }
 
-    /// Whether it has begun at a time, and not yet ended.
+    /// Whether the fault has started but not yet ended at time `at`.
     #[doc(hidden)]
     #[must_use]
     pub fn lasts_at(&self, at: Time) -> bool {
@@ -54,7 +54,7 @@ pub enum FaultKind {
         /// Whether it loses its disk as well.
         amnesia: bool,
     },
-    /// A node stands still and keeps its state; at the end it handles the input that has arrived meanwhile.
+    /// A node freezes but keeps its state. When it resumes, it handles the input that arrived in the meantime.
     Pause {
         /// The node.
         node: NodeId,

@@ -1,20 +1,20 @@
-//! Speeds up searches in a long trace. Each block of records has a summary, and a search skips the blocks whose
-//! summary shows nothing that it looks for.
+//! Speeds up searches in a long trace. Each block of records has a summary, which lets a search skip blocks that
+//! cannot contain a match.
 
 use super::record::{Kind, Record};
 use crate::model::{Index, NodeId, Notice, Spec, Tone};
 
-/// The number of records in a block.
 pub(super) const BLOCK: usize = 512;
 const KINDS: usize = Kind::Change as usize + 1;
-/// A row of bits for each kind of record, and three more, so that each rule has a bit of its own.
+/// The number of 64-bit masks in a record filter. There is one per kind of record, plus three more so that each of
+/// the 256 protocol rule codes has its own bit.
 const ROWS: usize = KINDS + 3;
 
 const fn row(kind: Kind, code: u8) -> usize {
     if matches!(kind, Kind::Because) && code >= 64 { KINDS - 1 + code as usize / 64 } else { kind as usize }
 }
 
-/// The bit that stands for a code or a node. Several of them share a bit.
+/// Returns the mask bit for a code or node ID. Numbers that are equal modulo 64 share a bit.
 const fn bit(number: u8) -> u64 {
     1 << (number % 64)
 }
@@ -22,9 +22,10 @@ const fn bit(number: u8) -> u64 {
 /// The summary of a block of records.
 #[derive(Clone, Debug)]
 pub(super) struct Summary {
-    /// For each row, the codes that occur, and the nodes.
+    /// For each kind of record (see `mask_index`), bit masks of the record codes and of the node IDs that occur in
+    /// the block.
     kinds: [(u64, u64); ROWS],
-    /// The least and the greatest slot that is decided.
+    /// The lowest and highest slot decided in the block.
     slots: (u32, u32),
     /// The number of messages that are sent in this block and before it.
     pub(super) sent: u32,
@@ -48,17 +49,18 @@ impl Summary {
     }
 }
 
-/// The records that a search looks at. Kinds, rules and the node are exact; records with other codes or slots may pass too.
+/// A filter for searching a trace. Kinds, rules and the node are matched exactly, but other codes and slots can
+/// have false positives.
 #[derive(Clone, Copy, Debug)]
 pub struct Sieve {
-    /// For each row, the codes that pass.
+    /// For each kind of record (see `mask_index`), a bit mask of the record codes that the filter matches.
     codes: [u64; ROWS],
     node: Option<NodeId>,
     slots: Option<(u32, u32)>,
 }
 
 impl Sieve {
-    /// A sieve for all records of these kinds.
+    /// Creates a filter that matches all records of these kinds.
     #[must_use]
     pub fn of(kinds: &[Kind]) -> Self {
         let mut codes = [0; ROWS];
@@ -70,13 +72,13 @@ impl Sieve {
         Self { codes, node: None, slots: None }
     }
 
-    /// A sieve for the decisions of the slots from `least` to `most`.
+    /// Creates a filter that matches decisions of the slots from `least` to `most`.
     #[must_use]
     pub fn of_slots(least: u32, most: u32) -> Self {
         Self { slots: Some((least, most)), ..Self::of(&[Kind::Decide]) }
     }
 
-    /// A sieve for the records with at least this notice: see [`Trace::notice`](super::Trace::notice).
+    /// Creates a filter that matches records of at least this importance. See [`Trace::notice`](super::Trace::notice).
     #[must_use]
     pub fn of_notice(spec: &Spec, least: Notice) -> Self {
         let mut sieve = match least {
@@ -99,28 +101,28 @@ impl Sieve {
         sieve.and_rules(spec, least)
     }
 
-    /// Lets the records of a kind with this code pass as well. An arrival has the code of its message, and a lost
-    /// message that of its [`Loss`](super::Loss).
+    /// Also matches records with this kind and code. An arrival uses its message's code, and a lost message uses
+    /// the code of its [`LossReason`](super::LossReason).
     #[must_use]
     pub const fn and(mut self, kind: Kind, code: u8) -> Self {
         self.codes[row(kind, code)] |= bit(code);
         self
     }
 
-    /// Lets the rules with at least this notice pass as well.
+    /// Extends the filter to match records of protocol rules whose importance is at least `least`.
     #[must_use]
     pub fn and_rules(self, spec: &Spec, least: Notice) -> Self {
         let rules = spec.rules.iter().zip(0..=u8::MAX).filter(|(rule, _)| rule.notice >= least);
         rules.fold(self, |sieve, (_, code)| sieve.and(Kind::Because, code))
     }
 
-    /// Lets only the records of one node pass.
+    /// Restricts the filter to one node's records.
     #[must_use]
     pub const fn at(self, node: NodeId) -> Self {
         Self { node: Some(node), ..self }
     }
 
-    /// Whether a record of a block may pass.
+    /// Whether the block may contain a matching record.
     pub(super) fn may_pass(&self, block: &Summary) -> bool {
         let node = self.node.map_or(u64::MAX, |node| bit(node.0));
         let mut kinds = self.codes.iter().zip(&block.kinds);
@@ -128,7 +130,7 @@ impl Sieve {
             && kinds.any(|(wanted, (codes, nodes))| wanted & codes != 0 && node & nodes != 0)
     }
 
-    /// Whether a record passes. Its code is only asked for if it matters.
+    /// Whether a record matches. `code` is called only if it is needed.
     pub(super) fn passes(&self, record: &Record, code: impl FnOnce() -> u8) -> bool {
         let codes = self.codes[row(record.kind, record.sort().1)];
         codes != 0 && self.node.is_none_or(|node| node == record.node) && codes & bit(code()) != 0

@@ -1,13 +1,12 @@
-//! Random faults. They are put into the same list that people edit, so that each can be looked
-//! at, moved and removed.
+//! Generates random faults. They go in the same list as the user's faults, so each can be inspected, moved and removed.
 
 use super::delay::Delay;
 use super::random::{Force, Stream};
 use super::released_faults::{Fault, FaultKind};
 use crate::model::{NodeId, NodeSet, Time};
 
-/// Draws `count` faults between `from` and `until`, of every kind except the loss of a disk, which no
-/// protocol here survives by itself. All of them end by `until`.
+/// Generates up to `count` random crashes, pauses and network faults that start and end between `from` and `until`.
+/// Disk loss is excluded, because no protocol here survives it unaided.
 ///
 /// ```
 /// use quorate_lab::{model::Time, sim::storm};

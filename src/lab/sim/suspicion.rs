@@ -8,18 +8,17 @@ use crate::model::{NodeId, NodeSet, Op};
 /// The number of timeouts and unknown outcomes at one node after which a client ignores redirects to it.
 pub(crate) const FAILURES_MAX: u8 = 3;
 
-/// What a client has learned about the nodes since its last success.
+/// Tracks the nodes at which a client's requests have failed since its last success.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Suspicion {
     /// The nodes with at least one failure, those with at least two, and so on.
     failed: [NodeSet; FAILURES_MAX as usize],
-    /// The nodes that it asks before it follows a redirect to a suspected node again.
+    /// The nodes that the client must try before it follows another redirect to a suspected node.
     untried: NodeSet,
-    /// Whether one of the failed requests changes something.
     has_failed_write: bool,
 }
 
-/// Whether a request changes nothing.
+/// Whether an operation leaves the state unchanged.
 pub(super) const fn is_read(op: Op) -> bool {
     matches!(op, Op::Noop | Op::Read { .. } | Op::ReadAt { .. })
 }
@@ -29,9 +28,9 @@ impl Suspicion {
         self.failed.iter().all(|nodes| nodes.contains(node))
     }
 
-    /// Notes a timeout or an unknown outcome at one of a number of nodes.
+    /// Records a timeout or an unknown outcome at `node`, in a cluster of `nodes` nodes.
     pub(super) fn note_failure(&mut self, op: Op, node: NodeId, nodes: u8) {
-        // A change of weights can take many timeouts at a leader that works.
+        // A reconfiguration can time out repeatedly even at a healthy leader.
         if matches!(op, Op::Reweigh { .. }) {
             return;
         }
@@ -41,21 +40,23 @@ impl Suspicion {
             nodes.insert(node);
         }
         if self.untried.is_empty() && self.suspects(node) {
-            // The nodes at which it has failed count as tried, but only once: one of them may have become the leader since.
+            // Nodes that have already failed are skipped only the first time, because one of them may since have
+            // become the leader.
             let tried = if is_first_time { self.failed[0] } else { NodeSet::EMPTY };
             self.untried = NodeSet::full(nodes.into()).minus(tried);
         }
         self.untried = self.untried.minus(NodeSet::only(node));
     }
 
-    /// Forgets the failures. A deposed leader may still serve reads, so a read says nothing about writes.
+    /// Clears the recorded failures. A successful read does not clear failed writes, because a deposed leader may
+    /// still serve reads.
     pub(super) fn note_success(&mut self, op: Op) {
         if !(self.has_failed_write && is_read(op)) {
             *self = Self::default();
         }
     }
 
-    /// The node to ask after a redirect from one node to another.
+    /// Chooses the node to contact after `from` has redirected the client to `to`.
     pub(super) fn after_redirect(&mut self, from: NodeId, to: NodeId) -> NodeId {
         self.untried = self.untried.minus(NodeSet::only(from));
         let next = self.untried.iter().min_by_key(|node| *node < from);

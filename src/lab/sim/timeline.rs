@@ -1,11 +1,10 @@
 //! A run that can be viewed at any moment.
 //!
-//! The head computes the run once, with an observer and a trace, and stores checkpoints on the way.
-//! The cursor stands at the moment being viewed. To move it, the nearest checkpoint is copied and
-//! replayed from there. There are never more than [`CHECKPOINTS_MAX`] checkpoints, nor more than fit
-//! into [`CHECKPOINT_BYTES_MAX`]. When this limit is reached, every other one is removed and their
-//! distance doubles. So a long run takes little more
-//! memory than a short one, and every seek replays only a small part of it.
+//! The *head* simulates the run once, with an observer and a trace, and stores checkpoints as it goes. The *cursor*
+//! is the state being viewed. Seeking clones the nearest checkpoint and replays from there. Checkpoints are limited
+//! by [`CHECKPOINTS_MAX`] and [`CHECKPOINT_BYTES_MAX`]. When either limit is reached, every other checkpoint is
+//! dropped and the interval doubles. A long run therefore needs little more memory than a short one, and each seek
+//! replays only a small part of it.
 
 use super::clients::{Asks, History};
 use super::frame::{Flight, Frame, NodeFrame};
@@ -35,8 +34,7 @@ pub const CHECKPOINT_BYTES_MAX: usize = 48 << 20;
 pub const EVENTS_MAX: u32 = 1_500_000;
 /// The largest number of records in a run.
 pub const RECORDS_MAX: usize = 6_000_000;
-/// The largest number of things that may wait at once: events, messages for paused nodes,
-/// requests without an answer.
+/// The maximum total number of queued events, inputs waiting at paused nodes, and unanswered requests.
 pub const PENDING_MAX: usize = 50_000;
 
 /// A position in a run.
@@ -59,11 +57,11 @@ pub enum Progress {
     TooLong,
 }
 
-/// A run of any protocol, without the protocol's types. The session and the page use it.
+/// A type-erased run of any protocol, as used by the session and the playground.
 pub trait Cluster {
     /// The description of the protocol.
     fn spec(&self) -> &'static Spec;
-    /// The conditions of the run.
+    /// Returns the simulator's input for this run.
     fn plan(&self) -> &Plan;
     /// Returns the faults of the run, in the same order as in its plan.
     #[doc(hidden)]
@@ -76,46 +74,46 @@ pub trait Cluster {
     fn rule(&self) -> &Rule {
         &self.plan().rule
     }
-    /// Computes up to `events` more events. Expensive events count for more: one for each trace
-    /// record, such as a sent message, one for each 4 KB of a checkpoint, and those of
-    /// [`Observer::effort`]. A few thousand thus take a few ms in every run.
+    /// Simulates up to `events` more events. Expensive events are charged extra: one for each trace record, one for
+    /// each 4 KB of a checkpoint, and whatever [`Observer::effort`] reports. A budget of a few thousand therefore
+    /// takes a few ms in any run.
     fn advance(&mut self, events: u32) -> Progress;
     /// The time up to which the run is computed.
     fn computed(&self) -> Time;
     /// The time at which the run ends.
     fn end(&self) -> Time;
-    /// Moves the end of an unfinished run to a time that it has not passed yet. Such a run stays unfinished, so the checks of
-    /// the end and the recovery check never take place.
+    /// Moves the end of an unfinished run to a time that it has not passed yet. The run then never finishes, so the
+    /// end-of-run checks and the recovery check are skipped.
     #[doc(hidden)]
     fn extend(&mut self, _end: Time) {}
-    /// The trace, as far as the run is computed.
+    /// Returns the trace so far.
     fn trace(&self) -> &Trace;
-    /// The requests of clients and their answers, as far as the run is computed.
+    /// Returns the client history so far.
     fn history(&self) -> &History;
 
-    /// The texts of its keys and values, if it is the run of a real system.
+    /// Returns the original keys and values if the run was recorded from a real system.
     #[doc(hidden)]
     fn literals(&self) -> &crate::model::Literals {
         crate::model::Literals::NONE
     }
-    /// The violations, as far as the run is computed.
+    /// Returns the violations found so far.
     fn violations(&self) -> &[Violation];
-    /// The properties that did not come true in time, as far as the run is computed.
+    /// Returns the liveness deadlines missed so far.
     fn stuck(&self) -> &[Stuck];
-    /// The deadlines that are still missed at the end of the run, each with what is missing then. Before the end, all
-    /// that were missed.
+    /// Returns the missed deadlines that are still unmet at the end of the run, each with what is missing then.
+    /// Before the end, it returns all missed deadlines.
     #[doc(hidden)]
     fn overdue(&self) -> &[Stuck] {
         self.stuck()
     }
-    /// The longest time that the protocol may take for anything, once conditions no longer change.
+    /// Returns the longest time that the protocol is allowed to take to make progress once conditions stop changing.
     #[doc(hidden)]
     fn patience(&self) -> Span {
         Span(0)
     }
-    /// The stretches in which a property could not be judged, as far as the run is computed.
+    /// Returns the periods so far in which a check was inconclusive.
     fn undecided(&self) -> &[Undecided];
-    /// All properties and what became of them, as far as the run is computed.
+    /// Returns all checked properties with their current status.
     fn standings(&self) -> Vec<Standing>;
     /// Frees a part of a run that is no longer needed, and returns whether there was one.
     #[deprecated = "drop the run"]
@@ -124,8 +122,8 @@ pub trait Cluster {
     }
     /// Moves the cursor to a position, or to the last one computed if that is earlier.
     fn seek(&mut self, to: Moment);
-    /// The number of events that the cursor would start from, to replay the rest up to a position; `None` if
-    /// nothing is ever replayed.
+    /// Returns the event from which seeking to a position would start replaying, or `None` if this kind of run
+    /// never replays.
     fn replays_from(&self, _to: Moment) -> Option<u32> {
         None
     }
@@ -135,23 +133,23 @@ pub trait Cluster {
     fn frame(&self, frame: &mut Frame);
     /// The log of a node at the cursor.
     fn log(&self, node: NodeId) -> Option<&Log>;
-    /// Replaces `out` by the lines of a node's whole state at the cursor.
+    /// Replaces `out` with the inspector fields of a node at the cursor.
     fn fields(&self, node: NodeId, out: &mut Vec<Field>);
 
     /// The other nodes that a node has links to.
     fn neighbours(&self, node: NodeId) -> NodeSet;
 
-    /// Replaces `out` by the state that a node holds besides a log, at the cursor.
+    /// Replaces `out` with a node's state table cells at the cursor.
     fn cells(&self, node: NodeId, out: &mut Vec<Cell>);
     /// The state of a node at the cursor.
     fn inspect(&self, node: NodeId) -> crate::model::Inspection<'_>;
-    /// The state of a node at the last moment computed, wherever the cursor is; `None` if
-    /// the node is down then.
+    /// Returns a node's state after the last simulated event, regardless of the cursor, or `None` if the node is
+    /// down then.
     fn inspect_last(&self, node: NodeId) -> Option<crate::model::Inspection<'_>>;
-    /// Replaces `out` by the state that a node holds besides a log, at the last moment computed.
+    /// Replaces `out` with a node's state table cells after the last simulated event.
     fn cells_last(&self, node: NodeId, out: &mut Vec<Cell>);
 
-    /// The state that the picture shows at a node, at the cursor.
+    /// Returns the summary of a node's state that the diagram shows beside the node at the playback cursor.
     fn card(&self, _node: NodeId) -> Card {
         Card::default()
     }
@@ -161,17 +159,18 @@ pub trait Cluster {
         Vec::new()
     }
 
-    /// What signed votes prove about the first fork, if the computed part of the run has one.
+    /// Returns what signed votes prove about the first fork (conflicting decisions), or `None` if the run has had
+    /// no fork so far.
     fn evidence(&self) -> Option<&Evidence> {
         None
     }
 
-    /// Whether a liar could change in this way a message that is in flight at the cursor.
+    /// Whether a Byzantine node could apply this forgery to a message that is in flight at the cursor.
     fn can_forge(&self, _message: MessageName, _how: Forgery) -> bool {
         false
     }
 
-    /// Whether a node holds too much to go on with at the last moment computed: see [`Protocol::is_overgrown`].
+    /// Whether any node's state has grown too large to keep simulating. See [`Protocol::is_overgrown`].
     fn is_overgrown(&self) -> bool {
         false
     }
@@ -182,19 +181,21 @@ pub trait Cluster {
         Vec::new()
     }
 
-    /// The rule by which a node counts at the last computed moment: after changes of weights, and within its group.
+    /// Returns a node's quorum rule after the last simulated event, taking reconfigurations and the node's group
+    /// into account.
     #[doc(hidden)]
     fn rule_last(&self, _node: NodeId) -> Rule {
         self.rule().clone()
     }
 
-    /// The changes of the nodes' write paths, as far as the run is computed. A recording has none.
+    /// Returns the changes so far to what each node needs in order to acknowledge a write. A recording of a real
+    /// system has none.
     #[doc(hidden)]
     fn write_paths(&self) -> &[PathChange] {
         &[]
     }
 
-    /// The cells that nodes had when they lost their disks.
+    /// Returns the state table cells that nodes held when they lost their disks.
     #[doc(hidden)]
     fn erased_cells(&self) -> &[Cell] {
         &[]
@@ -206,7 +207,7 @@ pub trait Cluster {
         Asks::Registers
     }
 
-    /// A copy of the cluster at the last moment computed; `None` for a recording.
+    /// Returns a copy of the latest state that can be simulated further, or `None` for a recording.
     #[doc(hidden)]
     fn continuation(&self) -> Option<Box<dyn Continuation>> {
         None
@@ -222,7 +223,7 @@ pub trait Cluster {
     #[doc(hidden)]
     fn thin_checkpoints(&mut self) {}
 
-    /// See [`Observer::take_goals`].
+    /// Moves the selected unmet liveness goals to a new observer. See [`Observer::take_goals`].
     #[doc(hidden)]
     fn take_goals(
         &self,
@@ -245,7 +246,7 @@ pub struct Timeline<P: Protocol> {
     recorder: Recorder,
     trace: Trace,
     end: Time,
-    /// Whether the end can still move.
+    /// Whether the run can still be extended.
     is_open: bool,
     checkpoints: Vec<World<P>>,
     /// The approximate size of each checkpoint in bytes.
@@ -253,25 +254,26 @@ pub struct Timeline<P: Protocol> {
     /// The number of events between two checkpoints.
     spacing: u32,
     cursor: World<P>,
-    /// The time being viewed: at or after the cursor's last event.
+    /// The simulated time being viewed, which is at or after the last event replayed for the viewer.
     at: Time,
     gathering: RefCell<Option<QuorumReplay<P>>>,
     asks: Asks,
     memo: Option<Memo>,
 }
 
-/// A replay that notes quorums: the event after which it began, its state, and what it found.
+/// A cached replay that collects quorums. It holds the event after which it started, its current state and the
+/// quorums found.
 type QuorumReplay<P> = (u32, World<P>, Vec<Gathered>);
 
 const FIRST_SPACING: u32 = 256;
-/// The number of events before the cursor whose quorums are known. It is also the greatest distance between checkpoints
-/// with which they are looked up.
+/// The number of events before the cursor that are searched for quorums. If checkpoints are further apart than
+/// this, the search is skipped.
 const QUORUMS_BACK: u32 = 4_096;
-/// Copying this number of bytes takes about as long as an event.
+/// The number of checkpoint bytes that can be copied in about the time it takes to simulate one event.
 const BYTES_PER_EVENT: usize = 4_096;
 
 impl<P: Protocol> Timeline<P> {
-    /// A run up to `end` with an observer, before its first step.
+    /// Creates a run that ends at `end`, without simulating it yet.
     #[must_use]
     pub fn new(
         plan: Arc<Plan>,
@@ -310,7 +312,7 @@ impl<P: Protocol> Timeline<P> {
         }
     }
 
-    /// Sets [`Cluster::asks`].
+    /// Sets the kind of operations that the replicated state machine takes, as returned by [`SimulatedRun::asks`].
     #[doc(hidden)]
     #[must_use]
     pub fn with_asks(self, asks: Asks) -> Self {
@@ -353,7 +355,7 @@ impl<P: Protocol> Timeline<P> {
         head.events() >= EVENTS_MAX
             || self.trace().records().len() >= RECORDS_MAX
             || head.scheduled() > PENDING_MAX
-            // These take longer, so they are looked at only now and then; they grow little in between.
+            // These checks are slower, so they run only periodically. The values grow little in between.
             || head.events().is_multiple_of(FIRST_SPACING)
                 && (head.pending() > PENDING_MAX || self.is_overgrown())
     }
@@ -365,7 +367,7 @@ impl<P: Protocol> Timeline<P> {
         &self.checkpoints[place.saturating_sub(1)]
     }
 
-    /// The checkpoint from which a position is reached; `None` if it is reached sooner from the cursor.
+    /// Returns the checkpoint from which to replay to `to`, or `None` if continuing from the cursor is faster.
     fn start_for(&self, to: Moment) -> Option<&World<P>> {
         let ahead = match to {
             Moment::Time(at) => self.cursor.now() <= at && self.at <= at,
@@ -379,7 +381,7 @@ impl<P: Protocol> Timeline<P> {
     }
 }
 
-/// The number of records at the end of a run that goes on as it did so far.
+/// Extrapolates the run's final number of records from its rate so far.
 fn expected(trace: &Trace, now: Time, end: Time) -> usize {
     let done = (now.0 as f64 / end.0 as f64).max(f64::from(trace.events()) / f64::from(EVENTS_MAX));
     ((trace.records().len() as f64 / done) as usize).min(RECORDS_MAX)

@@ -19,12 +19,12 @@ use std::fmt::Write as _;
 use std::hash::Hasher as _;
 use std::ops::Range;
 
-/// The number of records from which the length of a whole run can be estimated.
+/// The number of records needed to estimate a run's final length.
 const LONG: usize = 200_000;
-/// The most records that are copied when a trace has to grow.
+/// The number of records above which reallocating the trace is too slow, so extra capacity is reserved.
 const COPIED_MAX: usize = 1_000_000;
 
-/// The test by which a search knows its record. It gets the record's index and the record.
+/// A search predicate, which takes a record's index and the record.
 type IsIt<'a> = &'a mut dyn FnMut(usize, &Record) -> bool;
 
 /// All records of a run, in order.
@@ -33,7 +33,6 @@ pub struct Trace {
     records: Vec<Record>,
     /// For each event, the index of its first record.
     starts: Vec<u32>,
-    /// For each block of records, its summary.
     blocks: Vec<Summary>,
     pub(super) places: Places,
     digest: u64,
@@ -42,14 +41,14 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// The lies that were told, each with the first time. A lie about a message that is never sent, or that has no such
-    /// part, is not among them.
+    /// Returns the Byzantine nodes' lies that took effect, each with the time at which it first did. A lie is
+    /// omitted if its message was never sent or had no field to alter.
     #[must_use]
     pub fn lies(&self) -> &[(Lie, Time)] {
         &self.lies
     }
 
-    /// Whether a liar has changed a message.
+    /// Whether a Byzantine node altered this message.
     #[must_use]
     pub fn is_lie(&self, name: MessageName, spec: &Spec) -> bool {
         let word = spec.messages.get(usize::from(name.kind)).filter(|_| !name.copy);
@@ -77,7 +76,8 @@ impl Trace {
         self.digest
     }
 
-    /// The approximate number of bytes that messages between different nodes carried besides their facts.
+    /// Returns the approximate total payload, in bytes, of the messages between different nodes. Trace arguments
+    /// are not included.
     #[must_use]
     pub const fn bulk(&self) -> u64 {
         self.bulk
@@ -130,8 +130,8 @@ impl Trace {
             as u32
     }
 
-    /// The indices of the records in a range that are of one of these kinds, or report a rule for whose code `rules`
-    /// is true. In a long run this is many times faster than looking at the detail of every record.
+    /// Returns the indices of the records in `range` that have one of these kinds, or that report a rule whose code
+    /// is set in `rules`. In a long run, this is much faster than unpacking every record.
     #[must_use]
     pub fn select(&self, range: Range<usize>, kinds: &[Kind], rules: &[bool]) -> Vec<usize> {
         let codes = (0..=u8::MAX).zip(rules).filter(|(_, is_wanted)| **is_wanted);
@@ -144,19 +144,20 @@ impl Trace {
         places
     }
 
-    /// The index of the first record in a range that passes a sieve and for which `is_it` is true. The records that
-    /// pass are given to `is_it` in order, with their indices. A search for rare records takes almost no time.
+    /// Returns the index of the first record in `range` that matches both the filter and `predicate`. The predicate
+    /// is called in order on the records that match the filter. Searching for rare records is very fast.
     pub fn first(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
         self.stretches(range, sieve).find_map(|mut places| places.find(|place| self.is(*place, sieve, is_it)))
     }
 
-    /// The same as [`Trace::first`], from the end of the range backwards.
+    /// Returns the index of the last record in `range` that matches both the filter and `predicate`. This is
+    /// [`Trace::first`] in reverse.
     pub fn last(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
         let mut stretches = self.stretches(range, sieve).rev();
         stretches.find_map(|mut places| places.rfind(|place| self.is(*place, sieve, is_it)))
     }
 
-    /// The parts of a range in which a record may pass a sieve.
+    /// Returns the parts of `range` that may contain a record that matches the filter.
     fn stretches(&self, range: Range<usize>, sieve: &Sieve) -> impl DoubleEndedIterator<Item = Range<usize>> {
         let (from, until) = (range.start, range.end.min(self.records.len()));
         let blocks =
@@ -170,7 +171,8 @@ impl Trace {
         sieve.passes(record, || self.code(record)) && is_it(place, record)
     }
 
-    /// The code by which a sieve knows a record.
+    /// Returns the code of the record's message type, protocol rule, role or timer, which filters match on. An
+    /// arrival uses its message's code.
     #[inline]
     fn code(&self, record: &Record) -> u8 {
         let sent = if record.kind == Kind::Arrive { self.sending(record) } else { None };
@@ -193,9 +195,9 @@ impl Trace {
         found.into_iter()
     }
 
-    /// Makes room for twice the number of records that a long run is expected to reach, as it may get busier.
-    /// Growing later would copy a hundred MB at once, which stops a page for several frames. So a very long run gets
-    /// room for four times as many, up to about `most`, its limit.
+    /// Reserves capacity for twice a long run's expected `total` of records, because the run may get busier. A very
+    /// long run gets four times that total, up to about `most`, because reallocating later would copy 100 MB at
+    /// once and freeze the page for several frames.
     pub(super) fn expect(&mut self, total: usize, most: usize) {
         let (now, room) = (self.records.len(), self.records.capacity());
         if now >= LONG && total > room && room - now < now / 8 {
@@ -214,13 +216,13 @@ impl Trace {
         self.starts.push(self.records.len() as u32);
     }
 
-    /// Adds a record to the present event, and returns its index. Records must be in the order of time.
+    /// Adds a record to the current event, and returns its index. Records must be added in chronological order.
     pub fn push(&mut self, record: Record) -> u32 {
         self.push_coded(record, self.code(&record))
     }
 
-    /// Adds a record whose [code](Self::code) is known. It is inlined, so that the record is built in its place, and
-    /// only what its kind needs is done.
+    /// Adds a record whose [code](Self::filter_code) is already known. This is inlined, so that the record is built
+    /// in place and work for other kinds is optimised away.
     #[inline(always)]
     pub(super) fn push_coded(&mut self, record: Record, code: u8) -> u32 {
         let place = self.records.len();
@@ -237,11 +239,11 @@ impl Trace {
         place as u32
     }
 
-    /// Makes room for a record, and begins a block if it is the first of one.
+    /// Reserves capacity for the next record, and starts a new block if necessary.
     #[cold]
     fn make_room(&mut self) {
         if self.records.len() == self.records.capacity() {
-            // Grows by a quarter and not to the double, because a long run fills most of a page's memory.
+            // Grow by a quarter instead of doubling, because a long run's trace takes most of the page's memory.
             self.records.reserve_exact((self.records.len() / 4).max(1_024));
         }
         if self.records.len().is_multiple_of(BLOCK) {
@@ -249,7 +251,7 @@ impl Trace {
         }
     }
 
-    /// The line of a record in the arrow notation.
+    /// Formats a record as one line of arrow notation.
     #[must_use]
     pub fn line(&self, record: &Record, spec: &Spec) -> String {
         let Record { node, peer, .. } = *record;
@@ -344,7 +346,8 @@ impl Trace {
         name.and_then(|name| spec.messages.get(usize::from(name.kind))).map_or("?", |word| word.name)
     }
 
-    /// The name of the message that older documents give by this number; `None` if no such message is sent.
+    /// Returns the name of the message that older scenario files refer to by this number, or `None` if it was never
+    /// sent.
     #[must_use]
     pub fn numbered(&self, number: u32, spec: &Spec) -> Option<MessageName> {
         let number = self.places.of(number)?;
@@ -354,7 +357,7 @@ impl Trace {
         self.message(sent.nth(number.checked_sub(before + 1)? as usize)?, spec)
     }
 
-    /// The record in which the message was sent that a record is about; `None` if it is about something else.
+    /// Returns the send record of the message that `record` refers to, or `None` if it does not refer to a message.
     #[must_use]
     pub fn sending<'a>(&'a self, record: &'a Record) -> Option<&'a Record> {
         if record.kind == Kind::Send { Some(record) } else { self.records.get(record.sent()?) }
@@ -381,7 +384,7 @@ impl Trace {
                 }
             }
             Detail::Because { rule } => spec.rules[usize::from(rule.code)].notice,
-            // The rule that fires next shows how much it matters.
+            // These are routine in themselves. Any rule that fires next has its own importance.
             Detail::Timer { .. } | Detail::Written | Detail::Level { .. } => Notice::Routine,
             Detail::Call { .. }
             | Detail::Return { .. }
@@ -404,7 +407,7 @@ fn client(id: ClientId) -> String {
     format!("c{}", id.0 + 1)
 }
 
-/// Appends the `nth` of a record's message: ` #17`.
+/// Appends the per-link sequence number of a record's message, such as ` #17`.
 fn place_words(out: &mut String, record: &Record) {
     let (nth, copy) = record.place();
     let _ = write!(out, " #{nth}{}", if copy { " copy" } else { "" });

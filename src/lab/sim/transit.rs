@@ -1,4 +1,5 @@
-//! What chance and the open faults do to one message. The simulator and runs of real processes both draw it here.
+//! Samples a message's delay, loss and duplication under the active faults. Both the simulator and runs of real
+//! processes use this module.
 
 use super::delay::Delay;
 use super::faults::Weather;
@@ -10,20 +11,21 @@ use crate::model::{NodeId, Span};
 /// The number of resends after which a message on a FIFO link is taken to have arrived.
 pub(super) const RESENDS_MAX: u32 = 16;
 
-/// The way of a message between two nodes, before interventions and the order of a FIFO link.
+/// What the network does to one message, before manual actions and FIFO ordering are applied.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Transit {
-    /// The time until it arrives.
+    /// The time until the message arrives.
     pub delay: Span,
-    /// The reason for its loss, if it is lost.
+    /// Why the message is lost, or `None` if it arrives.
     pub lost: Option<Loss>,
-    /// The time between it and its duplicate. A message that stays lost has none.
+    /// How long after the message its duplicate arrives, if it has one. This is ignored if the message ends up
+    /// being lost.
     pub duplicate: Option<Span>,
 }
 
 impl Transit {
-    /// Draws the way of a message whose own delay follows `law`.
+    /// Samples the outcome of a message whose base delay follows `distribution`.
     #[inline]
     pub fn draw(
         plan: &Plan,
@@ -40,7 +42,7 @@ impl Transit {
                 if !stream.chance(loss_ppm) {
                     break;
                 }
-                // A resend takes a further round trip, the time in which no acknowledgement came.
+                // Each retransmission adds one round trip, which the sender spends waiting for an acknowledgement.
                 delay.0 += 2 * law.draw(stream).0;
             }
         } else if stream.chance(loss_ppm) {

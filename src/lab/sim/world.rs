@@ -32,7 +32,8 @@ use crate::model::{
 use crate::sim::FaultSpec;
 use std::sync::Arc;
 
-/// The approximate limit of the size of the copies on which the answers of one frame are tried, in bytes.
+/// The approximate limit on the bytes of node state that are cloned in one frame to test whether in-flight replies
+/// count towards a quorum.
 const COPIES_BYTES_MAX: usize = 512 << 10;
 
 /// A node and its disk.
@@ -41,22 +42,23 @@ struct Replica<P: Protocol> {
     state: P,
     disk: P::Durable,
     writes: Writes<P>,
-    /// Its role, epoch and leadership when last recorded.
+    /// The node's last recorded role, epoch and leadership.
     seen: (u8, u32, bool),
-    /// Its number ([`Inspection::level`]) when last recorded.
+    /// The node's last recorded numeric value ([`Inspection::level`]), in protocols whose nodes converge on a number.
     level: Option<i64>,
 }
 
-/// A simulated cluster at one moment. A clone continues in the same way, which seeking and branching rely on.
+/// A simulated cluster at one moment. A clone produces exactly the same future events, which seeking and branching
+/// rely on.
 pub struct World<P: Protocol> {
     core: Core,
     config: Arc<P::Config>,
-    /// The configuration with which the run began.
     first: Arc<P::Config>,
-    /// The configurations after each planned change that is made by hand.
+    /// The protocol's configuration after each planned change of the quorum rule. It is used only if the change is
+    /// made manually.
     later: Arc<[Arc<P::Config>]>,
     replicas: Vec<Replica<P>>,
-    /// The message of the envelope in the same slot.
+    /// The contents of the in-flight messages, indexed by their envelopes' slots.
     messages: Vec<Option<P::Message>>,
     out: Effects<P>,
 }
@@ -93,7 +95,8 @@ impl<P: Protocol> World<P> {
                 (None, _) | (_, None) => P::Durable::default(),
             }
         };
-        // A node gets the rest of its state after booting, or it would take its first start for a restart.
+        // A node receives the rest of its initial state after booting. Otherwise, it would mistake its first start
+        // for a restart.
         let disk = |node: NodeId| {
             let mut disk = with_log(node);
             if !initial.is_empty() {
@@ -184,8 +187,8 @@ impl<P: Protocol> World<P> {
         self.core.queue.len()
     }
 
-    /// The number of things that wait: events, input of paused nodes, effects that wait for a disk write,
-    /// and requests of clients.
+    /// Returns the total number of queued events, inputs waiting at paused nodes, effects waiting for disk writes,
+    /// and unanswered client requests.
     #[must_use]
     pub fn pending(&self) -> usize {
         let effects: usize = self.replicas.iter().map(|replica| replica.writes.waiting()).sum();
@@ -203,7 +206,7 @@ impl<P: Protocol> World<P> {
         self.core.weight() + messages + self.replicas.iter().map(replica).sum::<usize>()
     }
 
-    /// The conditions of the run.
+    /// Returns the simulator's input for this run.
     #[must_use]
     pub fn plan(&self) -> &Arc<Plan> {
         &self.core.plan
@@ -225,12 +228,14 @@ impl<P: Protocol> World<P> {
         &self.replicas[node.index()].state
     }
 
-    /// The node in whose name an instance acts. Protocols know no other ids.
+    /// Maps a twin (a Byzantine node's second instance) to its original node, and any other node to itself.
+    /// Protocols never see the IDs of twins.
     fn identity(&self, node: NodeId) -> NodeId {
         self.core.plan.rule.identity(node)
     }
 
-    /// The instances that stand for some nodes in the eyes of `observer`.
+    /// Returns `nodes`, with each Byzantine node replaced by whichever of its two instances (the original or its
+    /// twin) `observer` sees.
     fn instances(&self, nodes: NodeSet, observer: NodeId) -> NodeSet {
         self.core.plan.rule.instances(nodes, observer, &|node| self.core.weather.cuts(node, observer))
     }
@@ -241,7 +246,7 @@ impl<P: Protocol> World<P> {
         self.core.hosts[node.index()].health
     }
 
-    /// The state that the picture shows at a node.
+    /// Builds the summary of a node's state that the diagram shows beside the node at time `at`.
     pub(super) fn card(&self, node: NodeId, at: Time) -> Card {
         let ahead = self.core.plan.clocks.get(node.index()).copied().unwrap_or_default();
         let passed = ahead.read(at).0.saturating_sub(ahead.read(self.now()).0);
@@ -250,7 +255,7 @@ impl<P: Protocol> World<P> {
         card
     }
 
-    /// The timers of a node, by code.
+    /// Returns a node's timers, in the order in which the protocol declares them.
     #[must_use]
     pub fn timers(&self, node: NodeId) -> &[Timer] {
         &self.core.hosts[node.index()].timers
@@ -262,18 +267,18 @@ impl<P: Protocol> World<P> {
         self.core.weather.unreachable(node)
     }
 
-    /// All messages under way, in no particular order, each with whether it counts: whether it would change the quorum
-    /// that its receiver gathers if it arrived now. A late answer to an earlier question does not.
+    /// Returns all in-flight messages in no particular order, each with whether it would change its recipient's
+    /// vote tally if it arrived now. A late reply to an earlier request would not.
     ///
-    /// Each answer is tried on a copy of its receiver. If these copies are too many or too large, the receiver is asked
-    /// instead ([`Protocol::awaits`]).
+    /// Each reply is tested on a clone of its recipient. If cloning would be too expensive, [`Protocol::awaits`] is
+    /// used instead.
     pub fn in_flight(&self) -> impl Iterator<Item = (&Envelope, bool)> {
         let gathering = |node| self.node(node).gathering(&self.config);
         let gatherings: Vec<_> = NodeId::all(self.replicas.len()).map(gathering).collect();
         let open = move |envelope: &Envelope| {
             gatherings[envelope.to.index()].filter(|gathering| self.may_count(envelope, gathering))
         };
-        // A node may keep something for each request that waits.
+        // A node's state may grow with each pending request.
         let (mut room, besides) = (COPIES_BYTES_MAX, 2_048 + 32 * self.core.pending());
         let crowded = self.core.network.in_flight().any(|(_, envelope)| {
             if open(envelope).is_some() {
@@ -289,7 +294,7 @@ impl<P: Protocol> World<P> {
         })
     }
 
-    /// Whether a message is an answer of a gathering's epoch, from a node that is not counted yet.
+    /// Whether a message is a vote for the tally's epoch, from a node that has not been counted yet.
     fn may_count(&self, envelope: &Envelope, gathering: &Gathering) -> bool {
         let Envelope { from, to, brief, .. } = envelope;
         let tone = P::spec_in(&self.config).messages.get(usize::from(brief.code)).map(|word| word.tone);
@@ -326,10 +331,10 @@ impl<P: Protocol> World<P> {
         true
     }
 
-    /// Takes the next event at or before `until` from the queue, and moves the time to it.
+    /// Pops the next event at or before `until`, and advances the time to it.
     #[inline(always)]
     fn next_event(&mut self, until: Time) -> Option<Event> {
-        // Queue entries of postponed timers are no events.
+        // Skip stale queue entries, such as those of postponed timers.
         loop {
             let (at, &event) = self.core.queue.pop_until(until)?;
             self.core.now = at;
@@ -423,7 +428,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The node that must be awake for an event to happen; `None` for events outside the nodes.
+    /// Returns the node that handles an event, and whose pause would delay it, or `None` if no node does.
     fn receiver(&self, event: &Event) -> Option<NodeId> {
         match *event {
             Event::Arrive { slot } => self.core.network.get(slot).map(|envelope| envelope.to),
@@ -485,7 +490,7 @@ impl<P: Protocol> World<P> {
         self.input(node, Input::Timer(timer), recorder);
     }
 
-    /// A node, and the surroundings of its next step.
+    /// Returns a node and the context for its next step.
     #[inline]
     fn turn_of(&mut self, node: NodeId) -> (&mut Replica<P>, Turn<'_, P>) {
         let (me, now) = (self.identity(node), self.core.local_now(node));
@@ -499,7 +504,7 @@ impl<P: Protocol> World<P> {
         self.stepped(node, false, recorder);
     }
 
-    /// Lets a node take a step that no input causes.
+    /// Runs a step of a node that is not triggered by an input.
     fn prompt(
         &mut self,
         node: NodeId,
@@ -540,7 +545,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Records a change of the node's role or number, and calls the observer.
+    /// Records any change to the node's role or numeric value, and notifies the observer.
     fn stepped(&mut self, node: NodeId, booted: bool, recorder: Option<&mut Recorder>) {
         let Some(recorder) = recorder else { return };
         let at = self.core.now;

@@ -1,16 +1,15 @@
-//! The disk of a node: the write under way, and the effects that wait for it.
+//! A node's disk queue: the write in progress and the effects that are waiting for it.
 
 use crate::model::{Effect, Protocol};
 use std::collections::VecDeque;
 
-/// The effects of a node that are not done yet, in order. One write is under way at a time. Data that is
-/// to be written meanwhile goes to disk together, in the next write (group commit). Data that no effect
-/// waits for does not start a write; it goes with the next one, like file contents before a sync. A
-/// crash loses all of it.
+/// A node's pending effects, in order. Only one disk write is in progress at a time. Data persisted in the meantime
+/// is batched into the next write (group commit). Data that no effect waits for does not start a write, but is
+/// included in the next one, like file contents before a sync. A crash loses everything in the queue.
 #[derive(Clone, Debug)]
 pub struct Writes<P: Protocol> {
     waiting: VecDeque<Effect<P>>,
-    /// The number of waiting effects that belong to the write under way; 0 if there is none.
+    /// The number of pending effects that belong to the write in progress, or 0 if the disk is idle.
     writing: usize,
 }
 
@@ -21,19 +20,19 @@ impl<P: Protocol> Default for Writes<P> {
 }
 
 impl<P: Protocol> Writes<P> {
-    /// The number of effects that wait.
+    /// Returns the number of pending effects.
     #[must_use]
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
 
-    /// Whether a write is under way.
+    /// Returns whether a write is in progress.
     #[must_use]
     pub fn is_writing(&self) -> bool {
         self.writing > 0
     }
 
-    /// Whether an effect has to be queued: it is a write, or waits for earlier writes.
+    /// Returns whether an effect must be queued, because it is a write or has to wait for earlier writes.
     pub(super) fn holds(&self, effect: &Effect<P>) -> bool {
         matches!(effect, Effect::Persist(_)) || !self.waiting.is_empty() && effect.waits()
     }
@@ -43,8 +42,8 @@ impl<P: Protocol> Writes<P> {
         self.waiting.push_back(effect);
     }
 
-    /// Starts to write everything that is to be written, if an effect waits for it and no write is under way.
-    /// Returns whether a write was started.
+    /// Starts writing all pending data if an effect is waiting for it and the disk is idle. Returns whether a write
+    /// was started.
     #[must_use]
     pub(super) fn begin(&mut self) -> bool {
         let waits = |effect: &Effect<P>| !matches!(effect, Effect::Persist(_));
@@ -55,14 +54,14 @@ impl<P: Protocol> Writes<P> {
         begins
     }
 
-    /// Makes all that is to be written a part of the write under way. Returns whether there is anything.
+    /// Adds all pending data to the write in progress. Returns whether there is anything to write.
     pub(super) fn sync(&mut self) -> bool {
         self.writing = self.waiting.len();
         self.is_writing()
     }
 
-    /// Finishes the write under way. Returns what it contained and the effects that have waited for it, in
-    /// order; nothing if no write is under way.
+    /// Completes the write in progress. Returns its contents and the effects that were waiting for it, in order.
+    /// The result is empty if the disk is idle.
     pub(super) fn written(&mut self) -> impl Iterator<Item = Effect<P>> + use<P> {
         if !self.is_writing() {
             return VecDeque::new().into_iter();

@@ -1,11 +1,11 @@
-//! Draws pictures on a canvas, in the colours of the page.
+//! Implements `Pen` for an HTML canvas, using the page's theme colours.
 
 use super::palette::Palette;
 use quorate::draw::{Colour, Letters, Line, Pen};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use web_sys::CanvasRenderingContext2d;
 
-/// The context of a canvas, with its colours.
+/// A canvas context and the colour palette to draw with.
 pub(crate) struct Brush<'a> {
     pub(crate) canvas: &'a CanvasRenderingContext2d,
     pub(crate) palette: &'a Palette,

@@ -1,5 +1,5 @@
-//! Drawing for the stage and the timeline. Nodes, labels and windows are SVG and HTML, which Yew renders when
-//! something changes. Moving things are painted on canvases once per animation frame.
+//! Drawing helpers for the diagram and the timeline. Nodes, labels and fault bars are SVG and HTML, which Yew
+//! renders when something changes. Moving elements are painted on canvases once per animation frame.
 
 quorate::model::translations!(crate::canvas);
 

@@ -1,29 +1,30 @@
-//! The colours and fonts of the page for the canvas, read once per theme.
+//! The page's colours and fonts for use on a canvas. They are read again only when the theme changes.
 
 use crate::platform::dom;
 use quorate::draw::Colour;
 use web_sys::HtmlElement;
 use yew::NodeRef;
 
-/// The colours as computed by the browser.
+/// The theme's colours, as computed by the browser.
 #[derive(Default)]
 pub(crate) struct Palette {
-    /// The background colour of the probe when the colours were read.
+    /// The panel background colour when the palette was last read. A different colour means that the theme has changed.
     sign: String,
     expired: bool,
-    /// Indexed by [`Colour::index`].
+    /// The computed CSS value of each theme colour, indexed by [`Colour::index`].
     colours: [String; Colour::NAMES.len()],
     pub(crate) sans: String,
 }
 
 impl Palette {
-    /// The theme may have changed. The next picture looks, even while the run plays.
+    /// Records that the theme may have changed, so that the next frame checks it even during playback.
     pub(crate) const fn expire(&mut self) {
         self.expired = true;
     }
 
-    /// Reads the colours if the theme has changed. Returns whether it has. The probe is an invisible element
-    /// of the picture. To look at it costs time, so a run that plays does so only if the colours have expired.
+    /// Rereads the colours if the theme has changed, and returns whether it has. `probe` is an invisible element in
+    /// the diagram. Reading its style is slow, so the check is skipped during playback unless the palette was
+    /// invalidated.
     pub(crate) fn refresh(&mut self, probe: &NodeRef, playing: bool) -> bool {
         if !std::mem::take(&mut self.expired) && playing {
             return false;
@@ -50,7 +51,7 @@ impl Palette {
         true
     }
 
-    /// A colour as computed by the browser.
+    /// Returns the computed CSS value of a colour.
     pub(crate) fn colour(&self, colour: Colour) -> &str {
         &self.colours[colour.index()]
     }

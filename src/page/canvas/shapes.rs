@@ -1,10 +1,10 @@
-//! Turns the shapes of a picture into elements of the page.
+//! Converts a diagram's shapes to virtual DOM elements.
 
 use quorate::draw::Shape;
 use yew::prelude::*;
 use yew::virtual_dom::{VTag, VText};
 
-/// A shape as an element, with everything inside it.
+/// Renders a shape and all its children.
 pub(crate) fn element(shape: Shape) -> Html {
     let mut tag = VTag::new(shape.tag);
     if !shape.class.is_empty() {
@@ -20,7 +20,6 @@ pub(crate) fn element(shape: Shape) -> Html {
     tag.into()
 }
 
-/// A list of shapes as elements.
 pub(crate) fn elements(shapes: Vec<Shape>) -> Html {
     shapes.into_iter().map(element).collect()
 }

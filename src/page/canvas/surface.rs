@@ -1,16 +1,16 @@
-//! Canvases with the resolution of the screen, and the size of elements.
+//! Scales canvases to the screen's resolution, and tracks the size of elements.
 
 use crate::platform::dom;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
 
-/// The greatest number of device pixels per CSS pixel; more would be slow and invisible.
+/// The maximum number of device pixels per CSS pixel. A higher ratio would be slower with no visible benefit.
 const RATIO_MAX: f64 = 2.0;
-/// The longest side of a canvas, in device pixels.
+/// The maximum width or height of a canvas, in device pixels.
 const SIDE_MAX: f64 = 8_192.0;
 
-/// A canvas with its context.
+/// A canvas element and its 2D context.
 #[derive(Clone)]
 pub(crate) struct Surface {
     canvas: HtmlCanvasElement,
@@ -19,14 +19,14 @@ pub(crate) struct Surface {
 }
 
 impl Surface {
-    /// The canvas element of a node reference; `None` if it is not one.
+    /// Wraps the element that `node` refers to, or returns `None` if it is not a canvas.
     pub(crate) fn of(node: &NodeRef) -> Option<Self> {
         let canvas = node.cast::<HtmlCanvasElement>()?;
         let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         Some(Self { canvas, pen, size: (0.0, 0.0, 0.0) })
     }
 
-    /// Whether this is the canvas of that element.
+    /// Returns whether `node` refers to this canvas.
     pub(crate) fn is(&self, node: &NodeRef) -> bool {
         node.cast::<HtmlCanvasElement>().is_some_and(|canvas| canvas == self.canvas)
     }
@@ -44,7 +44,7 @@ impl Surface {
     }
 }
 
-/// The screen's number of device pixels per CSS pixel, at most [`RATIO_MAX`].
+/// Returns the number of device pixels per CSS pixel, capped at [`PIXEL_RATIO_MAX`].
 fn ratio() -> f64 {
     dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, RATIO_MAX)
 }
@@ -57,16 +57,16 @@ fn letters() -> f64 {
     (px / 13.0).clamp(1.0, 2.0)
 }
 
-/// The size of an element in CSS pixels; zero until it is known.
+/// The size of an element in CSS pixels. It is zero until the element has been measured.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Size {
     pub(crate) width: f64,
     pub(crate) height: f64,
-    /// The size of the page's letters relative to the 13 px of a desktop screen; larger on a projector.
+    /// The page's font size relative to the desktop default of 13 px. It is larger on a projector.
     pub(crate) letters: f64,
 }
 
-/// Follows the size of an element. It is read only when the page is laid out anyway.
+/// Tracks the size of an element without forcing an extra layout of the page.
 #[hook]
 pub(crate) fn use_size(node: &NodeRef) -> Size {
     let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: letters() });
@@ -75,7 +75,7 @@ pub(crate) fn use_size(node: &NodeRef) -> Size {
     use_effect_with((), move |()| {
         let watch = node.cast::<Element>().and_then(|element| {
             let seen = element.clone();
-            // The observer calls it a first time before the next picture.
+            // The observer makes its first call before the next frame is painted.
             let closure: Closure<dyn FnMut()> = Closure::new(move || {
                 let (width, height) = (seen.client_width().into(), seen.client_height().into());
                 set.set(Size { width, height, letters: letters() });

@@ -1,4 +1,4 @@
-//! The picture's texts.
+//! Interface text for the diagram and the timeline.
 
 crate::words::words! {
     NODES: "Cluster diagram. Use the arrow keys to navigate, Enter to open a menu, and + or − to change votes.";

@@ -1,4 +1,4 @@
-//! Lists the edits, each as a button that takes it back.
+//! Lists the user's edits, each as a button that reverts it.
 
 use crate::host::Host;
 use crate::platform::dom;
@@ -10,7 +10,7 @@ use quorate::session::{Intent, Session, WhatChanged};
 use quorate::view::names;
 use yew::prelude::*;
 
-/// The most edits that are listed at once.
+/// The maximum number of edits in the list.
 const LISTED_MAX: usize = 20;
 
 pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
@@ -19,7 +19,7 @@ pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
         let (text, edit, host) = (describe(host, *edit, changed, lang), *edit, host.clone());
         let name = said!(lang, "Revert: {text}", text);
         let onclick = move |_| {
-            // This button goes.
+            // Move the focus, because this button is about to be removed.
             dom::focus("#go-on, #inspector-panel");
             host.perform(Intent::Revert(edit));
         };

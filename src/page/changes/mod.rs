@@ -1,4 +1,5 @@
-//! What an edit did: the deciding round, the table that compares the run with its original, and the list of the edits.
+//! Shows the effect of the user's edits: the round that decided the outcome, a table that compares the edited run
+//! with the original, and the list of edits.
 
 quorate::model::translations!(crate::changes);
 
@@ -14,7 +15,8 @@ use yew::prelude::*;
 
 const TITLE: Text = text!("What changed");
 
-/// The sentence on the cause. If nothing differs, it also points to a value that would matter.
+/// Explains why the edited run differs from the original. If the runs do not differ, the text also suggests a value
+/// that would change the outcome.
 pub(crate) fn reason(host: &Host, lang: Lang) -> String {
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
     let hint = changed.comparison.is_same().then(|| nearest_change(host, lang)).flatten();
@@ -26,7 +28,7 @@ pub(crate) fn table(panel: &PanelProps) -> Html {
     html! { <Table ..panel.clone() /> }
 }
 
-/// The table with its headline, for the details.
+/// Renders the table of changes with its headline, for the Details view.
 pub(crate) fn panel(panel: &PanelProps) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
@@ -43,7 +45,8 @@ pub(crate) fn panel(panel: &PanelProps) -> Html {
     }
 }
 
-/// Where room is short, CSS shows only the main rows until the table is unfolded.
+/// The table that compares the edited run with the original. When space is limited, CSS shows only the main rows
+/// until the table is expanded.
 #[component]
 fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     let (lang, is_unfolded) = (*lang, use_state(|| false));
@@ -58,7 +61,7 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
             Effect::Neither if row.is_luck => ("other", text!("luck").get(lang)),
             Effect::Neither => ("other", ""),
         };
-        // A new value is a new element, so that its highlight is played.
+        // Each value is keyed, so that a change creates a new element and replays the highlight animation.
         html! {
             <tr key={row.label} class={classes!(class, row.is_main.then_some("main"))}>
                 <th scope="row">{ row.label }</th>
@@ -73,7 +76,8 @@ fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
         move |_| is_unfolded.set(!*is_unfolded)
     };
     let rows = changed.comparison.rows(lang);
-    // After the first answer, the previous one keeps its room, so that the table does not move twice.
+    // Space is reserved only for the first result. After that, the previous result stays in place, so that the
+    // table does not move twice.
     let is_first = changed.is_pending && *changed.cause == Cause::default();
     html! {
         <div class={classes!("changes-table", is_unfolded.then_some("unfolded"), rows.is_empty().then_some("no-rows"))}>

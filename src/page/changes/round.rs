@@ -1,4 +1,5 @@
-//! The deciding round, as a votes bar for the original and the edited run. Selecting it opens the Sequence view there.
+//! Shows the round that decided the outcome, as one votes bar for the original run and one for the edited run.
+//! Clicking it opens that round in the Sequence view.
 
 use crate::host::Host;
 use crate::stage::WantedRound;
@@ -9,7 +10,7 @@ use quorate::scenario::View;
 use quorate::session::{Action, WhatChanged};
 use yew::prelude::*;
 
-/// The most voters whose names fit into a bar.
+/// The maximum number of voters whose names fit in a bar.
 const NAMED_MAX: usize = 9;
 
 pub(super) fn round(host: &Host, changed: &WhatChanged, lang: Lang) -> Option<Html> {
@@ -43,11 +44,11 @@ fn row(host: &Host, name: Text, bar: Option<&VotesBar>, main: &VotesBar, lang: L
     let total = bar.shares.iter().map(|share| share.votes).sum::<u32>().max(bar.needed).max(1);
     let threshold = format!("--needed: {:.1}%", 100.0 * f64::from(bar.needed) / f64::from(total));
     let note = Some(bar.note.get(lang)).filter(|note| !note.is_empty());
-    // Another node may ask in the other run.
+    // The two runs may have different requesters.
     let asker = (bar.asker != main.asker).then(|| format!("{}{}", host.name(bar.asker), lang.marks().colon));
     let result = host.named(&note.map_or(bar.summary.get(lang).to_owned(), |note| format!("✓ {note}")));
     let result = asker.unwrap_or_default() + &result;
-    // Votes that are missing for one reason share a cell, which leaves room to name that reason.
+    // Votes that are missing for the same reason share a cell, which leaves room to show that reason.
     let groups = bar.shares.chunk_by(|one, next| {
         one.answer != Answer::Yes && (one.answer, &one.note) == (next.answer, &next.note)
     });

@@ -1,4 +1,5 @@
-//! Collects a student's work on the open handout, and keeps it: in the learning platform, or else in the browser.
+//! Records a student's work on the open handout. The work is saved in the learning platform if there is one, and
+//! otherwise in the browser.
 
 use super::scorm::Lms;
 use super::signing::sign;
@@ -15,30 +16,31 @@ use quorate::session::{Answer, Session};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-/// The work on a signed handout.
+/// Tracks the work on a handout that has a student's name on it.
 struct Desk {
     handout: Rc<Scenario>,
     key: String,
     work: Work,
-    /// The attempt that was noted last.
+    /// The scenario of the student's most recently recorded attempt at a lesson goal.
     noted: Weak<Scenario>,
-    /// Whether the learning platform has refused the last report.
+    /// Whether the learning platform rejected the last report of the student's work and score.
     is_refused: bool,
-    /// Whether neither a platform nor the browser has accepted the latest work.
+    /// Whether the latest work could be saved neither in a learning platform nor in the browser.
     is_unsaved: bool,
     /// Whether the work belongs to the current student. Other work is neither saved nor merged with saved work.
     is_own: bool,
 }
 
-/// What the page remembers of handouts.
+/// The handout state that outlives individual components.
 #[derive(Default)]
 struct Handouts {
     desk: RefCell<Option<Desk>>,
-    /// The handout for which the name was asked last, and whether that was at one of its tasks.
+    /// The handout for which the student was last asked for their name, and whether they were asked at one of its
+    /// questions or goals.
     asked: RefCell<(Weak<Scenario>, bool)>,
 }
 
-/// The work on the open handout, and whether a learning platform has it.
+/// Returns the work on the open handout, and whether it has been reported to a learning platform.
 pub(super) fn work(host: &Host) -> Option<(Work, bool)> {
     let state = host.state::<Handouts>();
     let desk = state.desk.borrow();
@@ -50,8 +52,8 @@ pub(super) fn is_unsaved(host: &Host) -> bool {
     host.state::<Handouts>().desk.borrow().as_ref().is_some_and(|desk| desk.is_unsaved)
 }
 
-/// Notes what the student has done since the last call. A handout without a name asks for one, unless it
-/// `is_presented`.
+/// Records the student's progress since the last call. If the handout has no student name, prompts for one unless
+/// `is_presented` is set.
 pub(crate) fn follow(host: &Host, is_presented: bool) {
     let handout = host.read(|session| Rc::clone(session.opened()));
     if handout.handout.is_none() || host.is_embedded() {
@@ -60,7 +62,7 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
     if !host.read(super::is_signed) {
         return ask_name(host, &handout, is_presented);
     }
-    // The work on an exercise is its code, which the editor keeps.
+    // For a programming exercise, the work is the code, which the editor saves.
     if host.read(homework::handout).is_some() {
         return;
     }
@@ -82,13 +84,13 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
     state.desk.replace(Some(Desk { handout, ..desk }));
 }
 
-/// Asks when the handout is opened, and once more at its first task.
+/// Prompts for the student's name when the handout is opened, and once more at its first task.
 fn ask_name(host: &Host, handout: &Rc<Scenario>, is_presented: bool) {
     let is_at_task = host.read(|session| session.is_asked() || session.goal().is_some());
     let state = host.state::<Handouts>();
     let (asked, was_at_task) = state.asked.borrow().clone();
     let is_asked = asked.ptr_eq(&Rc::downgrade(handout)) && (was_at_task || !is_at_task);
-    // A changed copy is an attempt that somebody looks at.
+    // An edited copy means that somebody is viewing an attempt, so no name is needed.
     if host.read(Session::is_edited) || is_presented {
         state.asked.replace((Rc::downgrade(handout), !is_presented));
     } else if let Some(lms) = Lms::find() {
@@ -105,7 +107,8 @@ impl Desk {
             host.complain(words::NO_LMS.get(host.lang()));
         }
         let work = Work::from_link(&dom::fragment(), handout).unwrap_or_else(|| Work::new(handout));
-        // What the browser keeps of one attempt in a platform must not count in another.
+        // The key includes the learning platform's attempt ID, so that work stored for one attempt does not count
+        // in another.
         let key =
             Work::key(handout) + &Lms::find().map(|lms| format!(".{}", lms.attempt())).unwrap_or_default();
         let handout = Rc::clone(handout);
@@ -114,7 +117,7 @@ impl Desk {
         Self { work: desk.merged(), ..desk }
     }
 
-    /// The work together with what is stored, which may come from another tab.
+    /// Returns the current work merged with the stored work, which may come from another tab.
     fn merged(&self) -> Work {
         if !self.is_own {
             return self.work.clone();
@@ -139,8 +142,8 @@ impl Desk {
     }
 
     fn note(&mut self, session: &Session) {
-        // A lesson that the student has rewritten is not the teacher's. A goal may have put names for the numbers of
-        // messages.
+        // Work does not count if the student has rewritten the lesson. `by_hand` is ignored because a goal may have
+        // replaced message numbers with names.
         let lesson = super::lesson(session);
         let is_given = lesson.story == self.handout.story
             && self.handout.changed_beside(&["by_hand"], &lesson).is_none();
@@ -159,7 +162,7 @@ impl Desk {
         }
     }
 
-    /// The browser keeps only what no platform takes.
+    /// Reports the work to the learning platform, and falls back to browser storage if that is not possible.
     fn keep(&mut self, host: &Host) {
         self.work = self.merged();
         let is_reported = Lms::find().map(|lms| lms.report(&self.work, &self.handout));

@@ -1,4 +1,4 @@
-//! The table of a class, from the export of a form.
+//! Builds a class's grade table from submissions that were exported from an online form.
 
 use super::{BodyProps, lesson, words};
 use crate::controls::icons::{Icon, icon};
@@ -17,15 +17,16 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The largest class list that is read, in bytes.
+/// The maximum size of a file of student submissions, in bytes.
 const LIST_MAX: usize = 16 << 20;
 
-/// The time between two looks at a test, in ms.
+/// The interval at which the test of a student's script is polled for its result, in ms.
 const POLL_MS: i32 = 50;
-/// The number of such looks after which a test is given up: ten minutes, unless the page is suspended.
+/// The number of polls after which the test of a student's script is abandoned. This takes ten minutes, unless the
+/// page is suspended.
 const POLLS_MAX: usize = 12_000;
 
-/// The list that was opened last: a number that tells it from earlier ones, its name and its text.
+/// The most recently opened class list: a unique ID, the file name and the file contents.
 #[derive(Default)]
 struct List(RefCell<(u32, String, String)>);
 
@@ -49,13 +50,13 @@ pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
 }
 
 enum State {
-    /// The numbers of graded rows and of all rows.
+    /// Grading is in progress. Holds the number of graded submissions and the total number.
     Grading((usize, usize)),
     Refused(Words),
     Done(Rc<Grades>),
 }
 
-/// Grades the list until that is done or nobody `is_waiting`.
+/// Grades the class list, stopping early if `is_waiting` returns `false`.
 async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -> bool) {
     let lesson = (*host.read(lesson)).clone();
     let grading = {
@@ -93,7 +94,8 @@ async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -
     }
 }
 
-/// Tests a student's script in the worker. `None` if that fails or takes too long, or if nobody `is_waiting` any more.
+/// Tests a student's script in the web worker. Returns `None` if the worker fails or times out, or if `is_waiting`
+/// returns `false`.
 async fn test(scenario: &Scenario, is_waiting: impl Fn() -> bool) -> Option<TestReport> {
     let news = Rc::new(Cell::new(None));
     let heard = Rc::clone(&news);
@@ -211,7 +213,7 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
     }
 }
 
-/// The letter of an answer.
+/// Returns the letter of a multiple-choice answer, starting with `A` for index 0.
 fn letter(place: usize) -> char {
     char::from(b'A' + place as u8)
 }

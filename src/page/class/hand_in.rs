@@ -1,4 +1,4 @@
-//! The student's dialog: their name, what they have done, and the link that they hand in.
+//! The student's dialog, which shows their name, their progress and the link that they hand in.
 
 use super::scorm::Lms;
 use super::{BodyProps, desk, is_signed, signing, words};
@@ -98,7 +98,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     }
 }
 
-/// A button that returns to a goal, with the student's saved attempt.
+/// Renders a button that reopens the student's saved attempt at a goal.
 fn reopen(props: &BodyProps, beat: usize, attempt: Scenario) -> Html {
     let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
     let onclick = move |_| {
@@ -115,7 +115,7 @@ fn not_saved(lang: Lang) -> Html {
     html! { <p class="class-problems" role="alert">{ words::NOT_SAVED.get(lang) }</p> }
 }
 
-/// How the code for an exercise stands, and its link.
+/// Renders the test status of an exercise's code, and the link to hand in.
 fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
     let (title, is_passed) = match homework::progress(host) {
         Ok(progress) => progress,
@@ -136,7 +136,7 @@ fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
     }
 }
 
-/// Asks for the student's name. It suggests none, because the previous name may be another student's.
+/// Asks for the student's name. The field is not prefilled, because the previous name may be another student's.
 #[component]
 fn Name(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);

@@ -1,4 +1,5 @@
-//! The teacher's dialog: the students' copy as a link, a page or a package, and the way to their answers.
+//! The teacher's dialog. It exports the students' copy of a lesson as a link, a page or a SCORM package, and opens
+//! their submissions for grading.
 
 use super::{BodyProps, lesson, open_list, scorm, words};
 use crate::controls::icons::{Icon, icon};
@@ -22,7 +23,7 @@ pub(super) fn HandOut(props: &BodyProps) -> Html {
     let id = use_memo((), |()| format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32));
     let made =
         use_memo((ByAddress(host.read(lesson)), *varies, lang), |(ByAddress(lesson), varies, lang)| {
-            // The open code may be the teacher's solution.
+            // Hand out the skeleton, because the code in the editor may be the teacher's solution.
             let handout = match exercise_set_by(lesson) {
                 Some(exercise) => {
                     let mut copy = exercise.skeleton(*lang).handed_out(false);

@@ -1,4 +1,5 @@
-//! A lesson for a class: the teacher hands it out, a student hands it in, and the teacher sees the grades.
+//! Classroom dialogs, in which a teacher hands out a lesson, students hand in their work, and the teacher sees the
+//! grades.
 
 quorate::model::translations!(crate::class);
 
@@ -23,12 +24,12 @@ pub(crate) use signing::follow_owner;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The lesson that is open: during an attempt at a goal, the one that sets it.
+/// Returns the open lesson. During an attempt at a goal, this is the original lesson that defines the goal.
 pub(crate) fn lesson(session: &Session) -> Rc<Scenario> {
     Rc::clone(if session.goal().is_some() { session.origin() } else { session.scenario() })
 }
 
-/// Whether a student's own copy of a handout was opened.
+/// Returns whether the open scenario is a handout with a student's name on it.
 pub(crate) fn is_signed(session: &Session) -> bool {
     student::owner(session.opened()).is_some()
 }
@@ -39,7 +40,7 @@ pub(crate) struct BodyProps {
     pub(crate) on_close: Callback<()>,
 }
 
-/// The dialog of a step.
+/// Renders the dialog for handing out, handing in or grading.
 pub(crate) fn dialog(step: Step, props: BodyProps) -> Html {
     let (lang, on_close) = (props.panel.lang, props.on_close.clone());
     let (title, body) = match step {

@@ -1,4 +1,4 @@
-//! SCORM 1.2: the package for a learning platform, and the page's side of `scorm.js`, which talks to it.
+//! SCORM 1.2 support. Builds the package for a learning platform, and binds to `scorm.js`, which talks to the platform.
 
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
@@ -11,12 +11,12 @@ use std::io::{self, Write as _};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-/// The longest `cmi.suspend_data` that a platform must keep.
+/// The maximum length of `cmi.suspend_data` that a platform is required to store.
 const SUSPEND_DATA_MAX: usize = 4_096;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A learning platform, as `scorm.js` offers it.
+    /// The learning platform (LMS) object that `scorm.js` exposes.
     pub(super) type Lms;
 
     #[wasm_bindgen(method, getter)]
@@ -25,11 +25,11 @@ extern "C" {
     #[wasm_bindgen(method, getter)]
     pub(super) fn work(this: &Lms) -> String;
 
-    /// What tells the student's present attempt from their others.
+    /// Returns an ID that distinguishes the student's current attempt from their other attempts.
     #[wasm_bindgen(method, getter)]
     pub(super) fn attempt(this: &Lms) -> String;
 
-    /// Whether the platform is to get the work. Otherwise a report succeeds, and changes nothing.
+    /// Returns whether the platform records the work. If it does not, a report succeeds but has no effect.
     #[wasm_bindgen(method, getter, js_name = isForCredit)]
     pub(super) fn is_for_credit(this: &Lms) -> bool;
 
@@ -42,17 +42,17 @@ impl Lms {
         Reflect::get(&dom::window()?.into(), &"quorateLms".into()).ok()
     }
 
-    /// The platform in which the page runs, if any.
+    /// Returns the learning platform that hosts the page, if any.
     pub(super) fn find() -> Option<Self> {
         Self::value().filter(JsValue::is_object).map(JsCast::unchecked_into)
     }
 
-    /// Whether the page comes from a package, and no platform answers it.
+    /// Returns whether the page was loaded from a SCORM package but no platform responds.
     pub(super) fn is_missing() -> bool {
         Self::value().is_some_and(|value| value.is_null())
     }
 
-    /// Reports the work and its score, and returns whether the platform has taken them.
+    /// Sends a student's work and score to the learning platform, and returns whether it accepted them.
     pub(super) fn report(&self, work: &Work, handout: &Scenario) -> bool {
         let mut tasks =
             handout.questions().map(|(beat, _)| beat).chain(handout.goals().map(|(beat, _)| beat));
@@ -67,7 +67,7 @@ later! {
     }
 }
 
-/// Saves a handout as a package; `None` if the page could not be fetched.
+/// Saves a handout as a SCORM package. Returns `None` if the page could not be fetched.
 pub(super) async fn save(handout: &Scenario, lang: Lang) -> Option<()> {
     let link = to_link(handout, None);
     let page =
@@ -85,7 +85,7 @@ fn package(handout: &Scenario, lang: Lang, page: &[u8]) -> Option<Vec<u8>> {
     for (name, bytes) in
         [("imsmanifest.xml", manifest.as_bytes()), ("index.html", page), ("scorm.js", script.as_bytes())]
     {
-        // Java, in which many platforms are written, refuses streamed entries that are not deflated.
+        // Many platforms are written in Java, whose ZIP reader rejects streamed entries that are not deflated.
         let (mut entry, config) =
             zip.new_file(name).compression_method(CompressionMethod::DEFLATE).start().ok()?;
         let mut checksum = config.wrap(io::sink());

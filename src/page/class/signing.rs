@@ -17,7 +17,7 @@ struct Previous {
     on_restore: RefCell<Option<Listener>>,
 }
 
-/// Opens a student's own copy of the open handout. The open work is kept only if it has that student's name.
+/// Opens the named student's own copy of the current handout. The open work is kept only if it belongs to that student.
 pub(super) fn sign(host: &Host, name: &str) {
     let (opened, lang) = (host.read(|session| Rc::clone(session.opened())), host.lang());
     let typed = opened.signed(name);
@@ -39,14 +39,14 @@ pub(super) fn sign(host: &Host, name: &str) {
     host.act(Action::Open(Box::new(homework::resumed(copy, lang)), None));
 }
 
-/// Replaces the open work by the unsigned handout.
+/// Replaces the open work with a blank handout that has no student name.
 pub(super) fn sign_out(host: &Host) {
     let blank = host.read(|session| homework::blank(session.opened(), host.lang()));
     host.act(Action::Open(Box::new(blank), None));
 }
 
-/// Returns whether the open scenario has changed its owner since the last call, and if so, discards the previous
-/// owner's history.
+/// Returns whether the owner of the open scenario has changed since the last call. If so, discards the previous
+/// owner's undo history.
 pub(crate) fn follow_owner(host: &Host) -> bool {
     let (state, handout) = (host.state::<Previous>(), host.read(|session| session.opened().handout.clone()));
     let previous = state.handout.replace(handout.clone());
@@ -58,12 +58,12 @@ pub(crate) fn follow_owner(host: &Host) -> bool {
     }
     homework::clear_traces(host);
     match (handout, Lms::find()) {
-        // Anybody may have opened the teacher's link.
+        // Forget the current student, because anybody may have opened the teacher's link.
         (Some(handout), _) if handout.student.is_empty() => host.state::<Students>().enter(""),
         (Some(_), Some(lms)) => sign(host, &lms.student()),
         _ => {}
     }
-    // Back can restore this page from the browser's cache after another student has used the tab.
+    // The Back button can restore this page from the browser's cache after another student has used the tab.
     let (window, host) = (dom::window().filter(|_| student::is_working(host)), host.clone());
     state.on_restore.replace(window.map(|window| {
         Listener::new(&window, "pageshow", move |_| {

@@ -1,4 +1,4 @@
-//! The texts of the dialogs for a class.
+//! Interface text for the classroom dialogs.
 
 crate::words::words! {
     HAND_OUT: "Assign to a class";

@@ -1,11 +1,11 @@
-//! The links to the book.
+//! Links to the book, Quorate's user guide.
 
 use crate::platform::dom;
 use crate::words;
 use quorate::model::Lang;
 use yew::prelude::*;
 
-/// A link to the book in this language; nothing unless it is served beside the page.
+/// Renders a link to the book in the given language, or nothing if the book is not served with the page.
 pub(crate) fn link(class: &'static str, lang: Lang) -> Html {
     html! {
         if let Some(href) = address(lang) {
@@ -14,13 +14,13 @@ pub(crate) fn link(class: &'static str, lang: Lang) -> Html {
     }
 }
 
-/// A link to the essay on quorums, if the book is there.
+/// Renders a link to the essay on quorums, if the book is available.
 pub(crate) fn essay(class: &'static str, lang: Lang) -> Option<Html> {
     let href = address(lang)? + "quorums.html";
     Some(html! { <a {class} {href} target="_blank">{ words::ESSAY.get(lang) }</a> })
 }
 
-/// The folder of the book in this language, if it is there.
+/// Returns the relative URL of the book in the given language, if the book is available.
 pub(crate) fn address(lang: Lang) -> Option<String> {
     dom::has("[data-book]")
         .then(|| if lang == Lang::En { "book/".to_owned() } else { format!("book/{}/", lang.code()) })

@@ -1,4 +1,4 @@
-//! Controls to choose one of several options, or yes or no.
+//! Selection controls: a drop-down list, a segmented control and a toggle switch.
 
 use super::input_value;
 use wasm_bindgen::JsCast;
@@ -21,7 +21,7 @@ pub(crate) struct PickerProps {
 pub(crate) fn Picker(props: &PickerProps) -> Html {
     let node = use_node_ref();
     {
-        // The browser keeps a selection of its own, which is overwritten by the session's.
+        // The browser tracks its own selection, so overwrite it with the session's value.
         let node = node.clone();
         use_effect_with((props.chosen, props.options.clone()), move |(chosen, _)| {
             if let Some(select) = node.cast::<web_sys::HtmlSelectElement>() {
@@ -57,7 +57,7 @@ pub(crate) struct SegmentsProps {
     pub(crate) on_pick: Callback<usize>,
 }
 
-/// A few options side by side.
+/// A row of buttons for choosing one of a few options.
 #[component]
 pub(crate) fn Segments(props: &SegmentsProps) -> Html {
     let segment = |(place, name): (usize, &AttrValue)| {
@@ -85,10 +85,10 @@ pub(crate) struct ToggleProps {
     pub(crate) label: AttrValue,
     pub(crate) on: bool,
     pub(crate) on_switch: Callback<bool>,
-    /// A longer explanation below it.
+    /// A longer explanation, shown below the label.
     #[prop_or_default]
     pub(crate) help: AttrValue,
-    /// Whether it is marked as a mistake.
+    /// Whether to style the switch as an incorrect setting.
     #[prop_or_default]
     pub(crate) wrong: bool,
 }

@@ -1,4 +1,4 @@
-//! A text to copy.
+//! A read-only text box with a copy button.
 
 use super::icons::{Icon, icon};
 use crate::platform::dom;
@@ -14,7 +14,7 @@ pub(crate) struct CopyBoxProps {
     pub(crate) lines: u32,
 }
 
-/// A text with a button that copies it and shows whether that succeeded.
+/// A read-only text box with a button that copies the text and shows whether that succeeded.
 #[component]
 pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
     let lang = props.lang;
@@ -29,7 +29,7 @@ pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let outcome = outcome.clone();
             dom::copy(&text, move |done| outcome.set(Some(done)));
-            // Some systems paste a selection without a `copy` event.
+            // Also select the text, because some systems can paste a selection without a `copy` event.
             if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>() {
                 area.select();
             }

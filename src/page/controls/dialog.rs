@@ -49,21 +49,23 @@ fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
     let backdrop = Some(dialog.clone().into());
     let closing = |event| {
         let (on_close, itself) = (on_close.clone(), backdrop.clone());
-        // The `cancel` of a dismissed file chooser bubbles up to here.
+        // Check the target, because the `cancel` event of a dismissed file chooser also bubbles up to the dialog.
         Listener::new(&dialog, event, move |event| {
             if event.target() == itself {
-                // Rendering may be deferred. If the browser closed the dialog first, reopening it meanwhile would change nothing.
+                // Leave the closing to the next render, which may be deferred. If the browser closed the dialog
+                // first, reopening it before that render would have no effect.
                 event.prevent_default();
                 on_close.emit(());
             }
         })
     };
-    // The content is in an inner box, so an event that hits the dialog itself is on the backdrop. A selection that is
-    // dragged out of the box ends with such a click, too, but does not begin there.
+    // The content is in an inner box, so an event that targets the dialog itself is on the backdrop. Dragging a
+    // text selection out of the box also ends with a click on the backdrop, so the press must start there too.
     let is_pressed = Rc::new(Cell::new(false));
     let was_pressed = Rc::clone(&is_pressed);
     let listeners = [
-        // `close` comes in a later task, which a key that opens the dialog again may overtake.
+        // Also listen for `cancel`, because `close` fires in a later task, possibly after a key press that reopens
+        // the dialog.
         closing("cancel"),
         closing("close"),
         Listener::new(&dialog, "pointerdown", move |event| is_pressed.set(event.target() == backdrop)),
@@ -74,7 +76,8 @@ fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
         }),
     ];
     _ = dialog.show_modal();
-    // The attribute `autofocus` also asks the document for the focus, and Chromium logs its refusal.
+    // The `autofocus` attribute would also request focus from the document, and Chromium logs a message when it
+    // denies that.
     dom::focus("dialog [data-autofocus]");
     move || {
         drop(listeners);

@@ -1,17 +1,18 @@
-//! An element that is filled to a share.
+//! An element that is partly filled, like a progress bar.
 
 use crate::platform::dom;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct FilledProps {
-    /// From 0 to 1.
+    /// The filled fraction, from 0 to 1.
     pub(crate) share: f64,
     pub(crate) class: &'static str,
     pub(crate) children: Html,
 }
 
-/// An element whose CSS property `--fill` is a share. A strict content security policy forbids `style` attributes.
+/// An element whose `--fill` CSS property is the filled percentage. The property is set through the DOM because a
+/// strict content security policy forbids `style` attributes.
 #[component]
 pub(crate) fn Filled(props: &FilledProps) -> Html {
     let node = use_node_ref();

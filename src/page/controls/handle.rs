@@ -1,4 +1,5 @@
-//! A part of a picture that is dragged sideways to set a parameter of the scenario: a slider without a track.
+//! A handle in the diagram that is dragged sideways to set a scenario parameter. It works like a slider without a
+//! track.
 
 use super::{Gestures, arrow};
 use crate::host::Host;
@@ -9,14 +10,15 @@ use std::ops::RangeInclusive;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The step of an arrow key for a time, in µs.
+/// The amount by which an arrow key changes a time, in µs.
 pub(crate) const KEY_STEP: i64 = 10_000;
-/// The distance from which a handle snaps into a narrow stretch, in px.
+/// The distance, in px, within which a dragged handle snaps to the narrowest nearby range of values that share an
+/// outcome.
 const SNAP: f64 = 3.0;
 
 /// A drag in progress.
 pub(crate) struct Drag<T> {
-    /// What is dragged, as it was at the start.
+    /// The state of the dragged item when the drag began.
     pub(crate) held: T,
     pub(crate) gesture: u32,
     x: f64,
@@ -28,7 +30,8 @@ impl<T> Drag<T> {
         Self { held, gesture, x: event.client_x().into(), moved: false }
     }
 
-    /// The way since the start, in units of so many pixels; `None` while it may still be a tap.
+    /// Returns the horizontal distance dragged so far, divided by `pixels`, or `None` while the gesture could still
+    /// be a tap.
     pub(crate) fn follow(&mut self, event: &PointerEvent, pixels: f64) -> Option<i64> {
         event.stop_propagation();
         let dx = f64::from(event.client_x()) - self.x;
@@ -37,7 +40,7 @@ impl<T> Drag<T> {
     }
 }
 
-/// Keeps the pointer's events at the pressed element when the pointer leaves it.
+/// Keeps sending pointer events to the pressed element after the pointer leaves it.
 pub(crate) fn capture(event: &PointerEvent) {
     // Yew handles events at the root of the page, so `current_target` is not the pressed element.
     if let Some(pressed) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) {
@@ -50,22 +53,23 @@ pub(crate) struct HandleProps {
     pub(crate) host: Host,
     pub(crate) parameter: Parameter,
     pub(crate) class: AttrValue,
-    /// The name and the value for screen readers.
+    /// The handle's accessible name. `text` holds its value for screen readers.
     pub(crate) name: String,
     pub(crate) text: String,
-    /// The pixels for a vote, or for a µs.
+    /// The number of pixels per unit of the parameter, which is a vote or a µs.
     pub(crate) pixels: f64,
-    /// Whether Tab stops at it.
+    /// Whether the handle is a tab stop.
     pub(crate) is_stop: bool,
     pub(crate) children: Html,
 }
 
-/// The value of a parameter in the lab with the focus, and the values that it is dragged over.
+/// Returns a parameter's value in the focused run, and the range over which it can be dragged.
 fn state(host: &Host, parameter: Parameter) -> Option<(u64, RangeInclusive<u64>)> {
     host.value(parameter).zip(host.read(|session| parameter.range(session.focused().scenario())))
 }
 
-/// Moves a parameter from a value. Returns whether the result lies within its range.
+/// Sets a scenario parameter to `from + by`, snapping a fault's time to a nearby outcome range. Returns whether the
+/// result is within the parameter's limits.
 fn shift(host: &Host, parameter: Parameter, (from, by): (u64, i64), reach: u64, gesture: u32) -> bool {
     let mut value = from.saturating_add_signed(by);
     if parameter.fault().is_some() {
@@ -83,7 +87,7 @@ fn shift(host: &Host, parameter: Parameter, (from, by): (u64, i64), reach: u64, 
         && state(host, parameter).is_none_or(|(_, range)| range.contains(&value))
 }
 
-/// Whether a parameter belongs to a fault that has an end, but only after that of the run.
+/// Returns whether a parameter belongs to a fault that is scheduled to end after the run ends.
 fn outlasts(host: &Host, parameter: Parameter) -> bool {
     host.read(|session| {
         let scenario = session.focused().scenario();
@@ -92,7 +96,7 @@ fn outlasts(host: &Host, parameter: Parameter) -> bool {
     })
 }
 
-/// Says why a parameter goes no further.
+/// Shows a notification that explains why a parameter cannot move any further.
 fn at_limit(host: &Host, parameter: Parameter, is_up: bool) {
     let text = match (parameter, is_up) {
         (Parameter::End(_), true) => words::FOR_GOOD,
@@ -107,9 +111,9 @@ fn at_limit(host: &Host, parameter: Parameter, is_up: bool) {
 #[component]
 pub(crate) fn Handle(props: &HandleProps) -> Html {
     let HandleProps { host, parameter, class, name, text, pixels, is_stop, children } = props.clone();
-    // The value and the scale at the start of a drag, and whether a limit has been told.
+    // The value and the scale at the start of a drag, and whether the user has been notified of a limit.
     let drag = use_mut_ref(|| None::<Drag<(u64, f64, bool)>>);
-    // Whether the fault outlasted the run before the drag, so that this is no news.
+    // Whether the fault already outlasted the run before the drag, in which case no notification is needed.
     let outlasted = use_memo((), |()| std::cell::Cell::new(false));
     let gestures = use_memo((), |()| Gestures::new(&host));
     let take = {
@@ -145,7 +149,7 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
             let Some(drag) = drag.as_mut() else { return };
             let (from, pixels, is_told) = drag.held;
             let Some(by) = drag.follow(&event, pixels) else { return };
-            // The lanes of the workbench can be magnified instead.
+            // The Details view does not snap, because its timeline can be zoomed instead.
             let reach = if host.is_told() { (SNAP / pixels) as u64 } else { 0 };
             if !shift(&host, parameter, (from, by), reach, drag.gesture) && !is_told {
                 drag.held.2 = true;
@@ -203,7 +207,7 @@ fn adjust_by_key(host: &Host, parameter: Parameter, gestures: &Gestures, event: 
     };
     let Some(is_up) = arrow(event) else { return };
     host.suspend(true);
-    // The state is read now, as the result of the last key may not be rendered yet.
+    // Read the value from the session, because the previous key press may not have been rendered yet.
     let Some((value, _)) = state(host, moved) else { return };
     event.prevent_default();
     event.stop_propagation();

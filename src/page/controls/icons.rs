@@ -1,4 +1,4 @@
-//! Icons, after Lucide (ISC).
+//! Icons based on Lucide (ISC licence).
 
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ impl Icon {
     }
 }
 
-/// An icon without an accessible name; the element around it has one.
+/// Renders a decorative icon. The enclosing element must provide the accessible name.
 pub(crate) fn icon(which: Icon) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" focusable="false">

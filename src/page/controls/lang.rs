@@ -1,4 +1,4 @@
-//! The switch between the languages.
+//! The button that switches the interface language.
 
 use quorate::model::Lang;
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! A table in which links between nodes are drawn by clicking.
+//! An adjacency matrix in which clicking a cell toggles the link between two nodes.
 
 use crate::host::Host;
 use crate::words::{self, say};

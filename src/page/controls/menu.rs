@@ -1,4 +1,4 @@
-//! A button that drops a list of further buttons down. The browser closes the list on Escape, or on a click elsewhere.
+//! A button that opens a drop-down menu. The browser closes the menu on Escape or on a click elsewhere.
 
 use crate::platform::dom;
 use web_sys::{Element, HtmlElement};

@@ -1,5 +1,5 @@
-//! Controls: they take values and report changes by callbacks. Each change has the number of its gesture, so
-//! that a whole drag is undone at once.
+//! Reusable controls, which take their values as props and report changes through callbacks. Each change carries a
+//! gesture ID, so that a whole drag is undone in one step.
 
 pub(crate) mod book;
 pub(crate) mod handle;
@@ -46,7 +46,7 @@ use yew::{Html, html};
 /// Changes closer together than this, in ms, belong to the same gesture.
 const PAUSE_MS: f64 = 800.0;
 
-/// Renders a text in which backticks enclose code.
+/// Renders text, formatting the parts in backticks as code.
 pub(crate) fn with_code(text: &str) -> Html {
     let piece = |(place, piece): (usize, &str)| match place % 2 {
         0 => Html::from(piece),
@@ -55,10 +55,10 @@ pub(crate) fn with_code(text: &str) -> Html {
     text.split('`').enumerate().map(piece).collect()
 }
 
-/// Numbers the gestures of a control.
+/// Groups a control's changes into gestures, and assigns an ID to each gesture.
 pub(crate) struct Gestures {
     host: Host,
-    /// The number of the last gesture or 0, the time of its last change, and whether the pointer is down.
+    /// The ID of the last gesture (0 if there is none), the time of its last change, and whether the pointer is down.
     last: Cell<(u32, f64, bool)>,
 }
 
@@ -72,13 +72,12 @@ impl Gestures {
         self.last.set((self.host.gesture(), dom::now_ms(), true));
     }
 
-    /// Notes that the pointer is up again.
     pub(crate) fn up(&self) {
         let (id, last, _) = self.last.get();
         self.last.set((id, last, false));
     }
 
-    /// The number of the gesture to which a change at this moment belongs.
+    /// Returns the gesture ID for a change made now. A pause with the pointer up starts a new gesture.
     pub(crate) fn now(&self) -> u32 {
         let (id, last, held) = self.last.get();
         let now = dom::now_ms();
@@ -88,7 +87,7 @@ impl Gestures {
     }
 }
 
-/// The value of an input element.
+/// Returns the value of the input element that an event targets.
 pub(crate) fn input_value(event: &web_sys::Event) -> String {
     use wasm_bindgen::JsCast;
     let target = event.target();
@@ -96,7 +95,8 @@ pub(crate) fn input_value(event: &web_sys::Event) -> String {
     input.map(web_sys::HtmlInputElement::value).unwrap_or_default()
 }
 
-/// Whether an arrow key increases the value or decreases it; `None` for other keys.
+/// Returns `Some(true)` for an arrow key that increases a value, `Some(false)` for one that decreases it, and
+/// `None` for other keys.
 pub(crate) fn arrow(event: &web_sys::KeyboardEvent) -> Option<bool> {
     if event.alt_key() || event.ctrl_key() || event.meta_key() {
         return None;

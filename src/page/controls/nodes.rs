@@ -1,4 +1,4 @@
-//! Checkboxes to choose some of the nodes.
+//! Checkboxes for selecting a subset of the nodes.
 
 use crate::host::Host;
 use quorate::model::{NodeId, NodeSet};

@@ -1,18 +1,18 @@
-//! A box for typing a number. The value is taken when typing has ended, not at every digit. If it is not
-//! allowed, the box says what is.
+//! A number input. It commits its value when the user has finished typing, not on every keystroke. If the value is
+//! invalid, it shows the allowed range.
 
 use super::input_value;
 use crate::platform::dom::Timeout;
 use crate::words::number;
 use yew::prelude::*;
 
-/// The time for which that message stays, in ms.
+/// How long a number input shows its allowed range after an invalid entry, in ms.
 const ANSWER_MS: i32 = 5_000;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct NumberBoxProps {
     pub(crate) label: AttrValue,
-    /// The value; `None`: the box is empty.
+    /// The value, or `None` if the box is empty.
     pub(crate) value: Option<f64>,
     pub(crate) min: f64,
     pub(crate) max: f64,
@@ -20,7 +20,7 @@ pub(crate) struct NumberBoxProps {
     pub(crate) step: f64,
     #[prop_or_default]
     pub(crate) placeholder: AttrValue,
-    /// Called with the new value; `None` if the box was emptied.
+    /// Called with the new value, or with `None` if the box was cleared.
     pub(crate) on_change: Callback<Option<f64>>,
     #[prop_or_default]
     pub(crate) class: Classes,

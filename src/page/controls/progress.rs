@@ -1,9 +1,9 @@
-//! The progress of a search or a test.
+//! The progress bar of a search or a test.
 
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
-/// A progress bar; without a known share it only shows that something is running.
+/// Renders a progress bar, which is indeterminate if `part` is `None`.
 pub(crate) fn bar(lang: Lang, name: Text, part: Option<f64>) -> Html {
     let label = name.get(lang);
     match part {

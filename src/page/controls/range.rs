@@ -16,10 +16,10 @@ pub(crate) struct RangeSliderProps {
     pub(crate) high: u64,
     /// How positions map to values.
     pub(crate) scale: Scale,
-    /// Both values in words.
+    /// The range's lower bound as text for screen readers. `high_text` holds the upper bound.
     pub(crate) low_text: AttrValue,
     pub(crate) high_text: AttrValue,
-    /// Called with the new range and the number of the gesture.
+    /// Called with the new lower and upper bounds, and the gesture ID that groups a drag into one undo step.
     pub(crate) on_change: Callback<((u64, u64), u32)>,
 }
 

@@ -1,31 +1,32 @@
 //! Maps the positions of a slider to values.
 
-/// A mapping between a slider's 0 to 1,000 and whole values.
+/// A mapping between slider positions and integer values.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Scale {
-    /// All whole numbers of a range.
+    /// One position for each integer in the range.
     Whole {
-        /// Minimum.
+        /// The value at the first position.
         least: u64,
-        /// Maximum.
+        /// The value at the last position.
         most: u64,
     },
-    /// Finer at the beginning: grows with the third power, and values are rounded to two or three digits.
+    /// Values grow with the cube of the position (0 to 1,000), which gives finer control at the low end. They are
+    /// rounded to two or three significant digits.
     Fine {
-        /// Minimum.
+        /// The value at the first position.
         least: u64,
-        /// Maximum.
+        /// The value at the last position.
         most: u64,
     },
 }
 
-/// The number of positions on a fine scale.
+/// The number of increments between the two ends of a slider with a cubic scale.
 const STEPS: f64 = 1_000.0;
-/// The fewest positions that an arrow key moves on a fine scale.
+/// The minimum number of positions by which an arrow key moves a slider with a cubic scale.
 const KEY_STEPS: u64 = 10;
 
 impl Scale {
-    /// The first and the last position.
+    /// Returns the first and the last slider position.
     pub(crate) fn track(self) -> (u64, u64) {
         match self {
             Self::Whole { least, most } => (least, most.max(least)),
@@ -33,7 +34,6 @@ impl Scale {
         }
     }
 
-    /// The position of a value.
     pub(crate) fn place(self, value: u64) -> u64 {
         match self {
             Self::Whole { least, most } => value.clamp(least, most.max(least)),
@@ -45,7 +45,6 @@ impl Scale {
         }
     }
 
-    /// The value at a position.
     pub(crate) fn value(self, place: f64) -> u64 {
         match self {
             Self::Whole { least, most } => (place.round().max(0.0) as u64).clamp(least, most.max(least)),
@@ -60,8 +59,7 @@ impl Scale {
         }
     }
 
-    /// The next value for an arrow key. It always differs from the old one, even where several positions have
-    /// the same value.
+    /// Returns the value after an arrow key press, skipping positions that map to the current value.
     pub(crate) fn next(self, value: u64, is_up: bool) -> u64 {
         let (first, last) = self.track();
         let by = if matches!(self, Self::Fine { .. }) { KEY_STEPS } else { 1 };
@@ -75,14 +73,14 @@ impl Scale {
         }
     }
 
-    /// The share of the track before the value, from 0 to 1.
+    /// Returns the fraction of the track that lies before `value`, from 0 to 1.
     pub(crate) fn filled(self, value: u64) -> f64 {
         let (first, last) = self.track();
         (self.place(value) - first) as f64 / (last - first).max(1) as f64
     }
 }
 
-/// Rounds to two digits, or to half of the second one: 12.5 ms, 150 ms, 1.55 s.
+/// Rounds to two significant digits, or to half a unit of the second digit. Examples are 12.5 ms, 150 ms and 1.55 s.
 fn rounded(value: u64) -> u64 {
     let mut unit = 1;
     while value / unit >= 100 {

@@ -5,7 +5,8 @@ use crate::host::Host;
 use crate::platform::dom;
 use yew::prelude::*;
 
-/// Keys closer together than this, in ms, count from each other.
+/// The time, in ms, within which another arrow key press continues from the value that the previous press set,
+/// because that value may not be rendered yet.
 const KEYS_MS: f64 = 400.0;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -13,13 +14,13 @@ pub(crate) struct SliderProps {
     pub(crate) host: Host,
     /// Accessible name.
     pub(crate) label: AttrValue,
-    /// The value.
+    /// The slider's current value.
     pub(crate) value: u64,
     /// How positions map to values.
     pub(crate) scale: Scale,
-    /// The value in words.
+    /// The value as text for screen readers.
     pub(crate) text: AttrValue,
-    /// Called with the new value and the number of the gesture.
+    /// Called with the new value, and the gesture ID that groups a drag into one undo step.
     pub(crate) on_change: Callback<(u64, u32)>,
     #[prop_or_default]
     pub(crate) disabled: bool,
@@ -36,7 +37,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             dom::set_property(&node, "--fill", &format!("{}%", f64::from(*filled) / 100.0));
         });
     }
-    // The value of the last key and its time: keys can come faster than the panel is updated.
+    // The result and time of the last key press, because keys can repeat faster than the panel renders.
     let typed = use_mut_ref(|| (0, f64::MIN));
     let (least, most) = props.scale.track();
     let oninput = {
@@ -69,7 +70,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             ref={node}
             class="slider"
             type="range"
-            // Without it, a click in Safari gives no focus, and the strip of other values never appears.
+            // Without `tabindex`, Safari does not focus the slider on a click, so the outcome bar never appears.
             tabindex="0"
             min={least.to_string()}
             max={most.to_string()}

@@ -1,9 +1,9 @@
-//! A number between two buttons, which lower and raise it by one.
+//! A number with decrement and increment buttons.
 
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
-/// The buttons and the number. `names` are those of the buttons, for screen readers.
+/// Renders a number between its decrement and increment buttons. `names` holds the buttons' accessible names.
 pub(crate) fn stepper(
     value: u32,
     range: RangeInclusive<u32>,
@@ -14,7 +14,7 @@ pub(crate) fn stepper(
     html! { <>{ fewer }<output>{ value }</output>{ more }</> }
 }
 
-/// The two buttons alone. Tab passes them over unless they `are_stops`.
+/// Renders the decrement and increment buttons without the number. They are tab stops if `are_tab_stops` is set.
 pub(crate) fn steps(
     value: u32,
     range: RangeInclusive<u32>,
@@ -26,7 +26,7 @@ pub(crate) fn steps(
         let to = to.filter(|to| range.contains(to));
         let on_step = on_step.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.into_iter().for_each(|to| on_step.emit(to)));
-        // A disabled button would lose the focus.
+        // Use `aria-disabled`, because a disabled button would lose the focus.
         html! { <button class="btn icon-only" type="button" tabindex={(!are_stops).then_some("-1")} aria-label={name} aria-disabled={to.is_none().then_some("true")} {onclick}>{ sign }</button> }
     };
     let [fewer, more] = names;

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, Event, HtmlElement};
 use yew::prelude::*;
 
-/// A text that already has its names, in which technical terms can be explained.
+/// Renders text with a tooltip for each technical term. Custom node names must already have been applied.
 pub(crate) fn explained(text: &str, lang: Lang) -> Html {
     let pieces = view::explained(text, lang).into_iter().map(|(piece, means)| match means {
         Some(means) => html! { <dfn tabindex="0" aria-description={means}>{ piece }</dfn> },
@@ -16,7 +16,8 @@ pub(crate) fn explained(text: &str, lang: Lang) -> Html {
     html! { <span>{ for pieces }</span> }
 }
 
-/// The note with the explanation. There is one for the whole page, which is moved to the term.
+/// The tooltip that defines a technical term. The page has a single tooltip, which moves to the hovered or focused
+/// term.
 #[component]
 pub(crate) fn Meaning() -> Html {
     let note = use_node_ref();
@@ -28,7 +29,7 @@ pub(crate) fn Meaning() -> Html {
                 dom::document()
                     .map(|document| Listener::new(&document, name, move |event| point(&note, &event)))
             };
-            // A tap counts as pointing; any key except Tab closes the note.
+            // A tap counts as hovering. Any key except Tab closes the tooltip.
             let listeners = ["pointerover", "focusin", "keydown"].map(hear);
             move || drop(listeners)
         });
@@ -49,7 +50,7 @@ fn point(note: &NodeRef, event: &Event) {
     let (at, size) = (term.get_bounding_client_rect(), shown.get_bounding_client_rect());
     let wide = dom::window().and_then(|window| window.inner_width().ok()?.as_f64()).unwrap_or_default();
     let left = (at.left() + (at.width() - size.width()) / 2.0).min(wide - size.width() - 8.0).max(8.0);
-    // Stands above the line, so that a finger does not cover it.
+    // Place the tooltip above the line, so that a finger does not cover it.
     let above = at.top() - size.height() - 6.0;
     let top = if above < 4.0 { at.bottom() + 6.0 } else { above };
     dom::set_property(note, "left", &format!("{left:.0}px"));

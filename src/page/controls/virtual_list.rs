@@ -1,7 +1,7 @@
-//! A list that scrolls like any other. A short one is in the page as a whole; of a long one, only the items around those
-//! in sight are, and padding stands for the others.
+//! A virtualised list with native scrolling. A short list is rendered in full. A long list renders only the items
+//! near the viewport, and replaces the rest with padding.
 //!
-//! The style sheet gives the size of an item as `--item`; the padding is `--before` and `--after` times that.
+//! The style sheet defines the item size as `--item`. The padding is that size multiplied by `--before` and `--after`.
 
 use crate::platform::dom;
 use std::cell::RefCell;
@@ -10,12 +10,13 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// About the most cells of a list in the page.
+/// The approximate maximum number of cells that a list renders.
 const CELLS: usize = 1_000;
-/// The fewest and the most items of a long list in the page, each more than twice as many as can be in sight.
+/// The minimum and maximum number of items that a long list renders. Each is more than twice the number that can be
+/// visible.
 const ITEMS: (usize, usize) = (40, 300);
 
-/// The direction in which the items follow each other.
+/// The direction in which a list scrolls.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Axis {
     Down,
@@ -23,7 +24,7 @@ pub(crate) enum Axis {
 }
 
 impl Axis {
-    /// The pixels of a box that are in sight, and its whole length.
+    /// Returns the visible range of a scroll container and its total length, in px.
     fn sight(self, of: &Element) -> (Range<f64>, f64) {
         let [from, seen, whole] = match self {
             Self::Down => [of.scroll_top(), of.client_height(), of.scroll_height()],
@@ -43,18 +44,18 @@ impl Axis {
 
 #[derive(Default)]
 struct State {
-    /// The item in the middle of the box.
+    /// The index of the item at the centre of the viewport.
     middle: usize,
-    /// The item to scroll to after the next rendering.
+    /// The item to scroll to after the next render.
     wanted: Option<usize>,
-    /// Whether somebody has scrolled away from the item that is followed.
+    /// Whether the user has scrolled away from the item that the list automatically keeps in view.
     is_away: bool,
 }
 
-/// A list in one rendering.
+/// A handle to a virtualised list, valid for one render.
 #[derive(Clone)]
 pub(crate) struct VirtualList {
-    /// The items to render.
+    /// The indices of the list items to render.
     pub(crate) shown: Range<usize>,
     node: NodeRef,
     axis: Axis,
@@ -64,8 +65,8 @@ pub(crate) struct VirtualList {
     update: UseForceUpdateHandle,
 }
 
-/// A list of `count` items with `cells` cells each. It keeps the item `followed` in sight, until somebody scrolls away
-/// from it.
+/// Creates a virtualised list of `item_count` items with `cells` cells each. The list keeps `followed_item` visible
+/// until the user scrolls away from it.
 #[hook]
 pub(crate) fn use_virtual_list(
     axis: Axis,
@@ -86,7 +87,8 @@ pub(crate) fn use_virtual_list(
     list
 }
 
-/// `most` of `count` items around one of them. They change in steps, not with every item that is scrolled by.
+/// Returns a window of `window_len` out of `count` items, centred near `middle`. The window moves in steps rather
+/// than with every scrolled item.
 fn around(middle: usize, most: usize, count: usize) -> Range<usize> {
     let step = (most / 8).max(1);
     let first = (middle.saturating_sub(most / 2).div_ceil(step) * step).min(count - most);
@@ -94,7 +96,7 @@ fn around(middle: usize, most: usize, count: usize) -> Range<usize> {
 }
 
 impl VirtualList {
-    /// The box that scrolls, around the rendered items.
+    /// Renders the scroll container around the given items.
     pub(crate) fn view(&self, class: &'static str, label: &'static str, items: Html) -> Html {
         let axis = if self.axis == Axis::Down { "down" } else { "across" };
         let class = classes!("virtual", axis, (self.shown.len() < self.count).then_some("long"), class);
@@ -103,20 +105,20 @@ impl VirtualList {
         html! { <div ref={&self.node} {class} tabindex="0" role="group" aria-label={label} {onscroll}><div>{ items }</div></div> }
     }
 
-    /// Scrolls to an item.
     pub(crate) fn show(&self, item: usize) {
         let is_away = self.followed != Some(item);
         self.state.replace_with(|state| State { wanted: Some(item), is_away, ..*state });
         self.update.force_update();
     }
 
-    /// Scrolls to the item that is followed, and follows it again.
+    /// Turns automatic scrolling back on, so that the list returns to its current item and keeps it visible.
     pub(crate) fn follow(&self) {
         self.state.borrow_mut().is_away = false;
         self.update.force_update();
     }
 
-    /// The box and the items in sight, with fractions; `None` while it is hidden or empty.
+    /// Returns the container, the visible range in fractional item indices, and the item size in px. Returns `None`
+    /// while the list is hidden or empty.
     fn sight(&self) -> Option<(Element, Range<f64>, f64)> {
         let node = self.node.cast::<Element>().filter(|_| self.count > 0)?;
         let (seen, whole) = self.axis.sight(&node);
@@ -127,14 +129,15 @@ impl VirtualList {
     fn after_rendering(&self) {
         dom::set_property(&self.node, "--before", &self.shown.start.to_string());
         dom::set_property(&self.node, "--after", &(self.count - self.shown.end).to_string());
-        // An item that is wanted in a hidden box waits until the box is shown.
+        // If the container is hidden, the scroll target is kept until it becomes visible.
         let Some((node, seen, item)) = self.sight() else { return };
         let wanted = self.state.borrow_mut().wanted.take().map(|wanted| wanted as f64);
         if let Some(wanted) = wanted.filter(|wanted| *wanted < seen.start || wanted + 1.0 > seen.end) {
             self.axis.scroll(&node, (wanted + 0.5 - (seen.end - seen.start) / 2.0) * item);
         }
-        // A box that is new, or whose list has changed, has moved without an event. It is rendered again only if padding
-        // is in sight: other items change its length a little, which could lead back to these ones for ever.
+        // A new container, or one whose list has changed, can move without a scroll event. Render again only if
+        // padding is visible, because different items change the length slightly, which could cause an endless
+        // render loop.
         let is_bare = |seen: Range<f64>| {
             seen.start + 1.0 < self.shown.start as f64
                 || seen.end.min(self.count as f64) > self.shown.end as f64 + 1.0
@@ -150,7 +153,7 @@ impl VirtualList {
         }
     }
 
-    /// Notes where the box is scrolled to, and returns whether other items belong in the page there.
+    /// Records the scroll position, and returns whether a different range of items must be rendered.
     fn look(&self) -> bool {
         let Some((_, seen, _)) = self.sight() else { return false };
         let middle = f64::midpoint(seen.start, seen.end) as usize;

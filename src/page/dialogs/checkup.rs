@@ -1,4 +1,4 @@
-//! Checks a history from a file or a sample, and shows the verdict and the operations as bars.
+//! Checks a history from a file or a sample for linearizability. Shows the verdict, and draws the operations as bars.
 
 use super::search::{Figure, SearchProps, cancel_button, count, elapsed, figures, heard, subject, trouble};
 use crate::controls::Picker;
@@ -16,14 +16,13 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The width of a step on the axis, in px.
+/// The minimum width of one unit on the history chart's time axis, in px.
 const PLACE: u32 = 28;
 /// The width over which a short history is spread, so that its bars have room for their labels.
 const WIDTH_MIN: u32 = 840;
-/// The height of a row and of a bar, in px.
 const ROW: u32 = 26;
 const BAR: u32 = 20;
-/// The width of a process's name at the left, in px.
+/// The width of the column of process names, in px.
 const NAME: u32 = 58;
 
 /// Two histories that differ only in the order in which the old and the new value are read.
@@ -32,7 +31,7 @@ const SAMPLES: [(Text, &str); 2] = [
     (texts::SAMPLE_BAD, include_str!("samples/stale-read.jsonl")),
 ];
 
-/// The initial values to choose from.
+/// The initial register values that the user can choose for a linearizability check.
 const INITIALS: [&str; 2] = ["nil", "0"];
 
 #[component]
@@ -59,7 +58,7 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
                 let searches = searches.clone();
                 files::as_utf8(&file, move |file| searches.check(&file, format, model, initial));
             }
-            // The same file may be chosen again with another model.
+            // Clear the input, so that the same file can be chosen again with another model.
             input.set_value("");
         })
     };
@@ -117,7 +116,7 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
     }
 }
 
-/// Whether a file is larger than a history may be.
+/// Returns whether a file exceeds the size limit for histories.
 pub(crate) fn is_too_large(file: &web_sys::File) -> bool {
     file.size() > BYTES_MAX as f64
 }
@@ -170,7 +169,7 @@ fn result(search: &Search, report: &CheckReport, lang: Lang) -> Html {
     }
 }
 
-/// The operations that cannot be ordered, as a list.
+/// Renders the list of operations that cannot be linearized.
 fn stuck(report: &CheckReport, lang: Lang) -> Html {
     let list: Vec<&Bar> = report.bars.iter().filter(|bar| bar.stuck).collect();
     if list.is_empty() {
@@ -193,7 +192,7 @@ struct LanesProps {
     lang: Lang,
 }
 
-/// A lane for each process and a bar for each operation, scrolled to the point where no order continues.
+/// A chart with a lane for each process and a bar for each operation, scrolled to the point where linearization fails.
 #[component]
 fn Lanes(props: &LanesProps) -> Html {
     let lang = props.lang;
@@ -257,7 +256,8 @@ fn Lanes(props: &LanesProps) -> Html {
     }
 }
 
-/// The processes in the order of their first operation, with their numbers of rows.
+/// Returns the chart's rows, each as a process name and a row index within that process. Processes are ordered by
+/// their first operation.
 fn rows(bars: &[Bar]) -> Vec<(&str, u16)> {
     let mut processes: Vec<(&str, u16)> = Vec::new();
     for bar in bars {

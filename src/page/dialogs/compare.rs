@@ -1,4 +1,4 @@
-//! Compares several protocols under one scenario, in a table that is filled while they run.
+//! Runs one scenario with several protocols, and fills in a comparison table as the results arrive.
 
 use super::search::{SearchProps, button, cancel_button, count, heard, subject, trouble};
 use crate::controls::Toggle;
@@ -30,7 +30,7 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
                 (to_json(session.scenario()), Words::each(title))
             });
             let picked = PROTOCOLS.iter().zip(chosen.iter()).filter(|(_, on)| **on);
-            // A script is not in the catalogue, and always takes part.
+            // A script is not in the catalogue, so it is always included.
             let own = host.read(|session| session.scenario().script().map(|_| quorate::script::ID));
             let protocols =
                 own.into_iter().chain(picked.map(|(entry, _)| entry.spec.id)).map(str::to_owned).collect();
@@ -78,8 +78,8 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
     }
 }
 
-/// For each protocol, whether the scenario runs it or it solves the same problem: the first problem of the scenario's
-/// protocol that another one solves too.
+/// Returns a flag for each protocol, which is set if the scenario runs that protocol or the protocol solves the
+/// same problem. The problem is the first one that the scenario's protocol shares with any other protocol.
 fn same_problem(scenario: &Scenario) -> Vec<bool> {
     let is_shared = |problem: &&Problem| {
         PROTOCOLS.iter().any(|other| other != scenario.entry && other.about.solves.contains(problem))
@@ -120,7 +120,7 @@ fn state(props: &SearchProps, search: &Search) -> Html {
     }
 }
 
-/// The columns: the heading of each, and an explanation.
+/// The heading and optional help text of each column.
 const COLUMNS: [(Text, Option<Text>); 10] = [
     (texts::COL_ANSWERED, Some(texts::HELP_ANSWERED)),
     (texts::COL_REFUSED, Some(texts::HELP_REFUSED)),
@@ -172,7 +172,7 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<(&Figures, &D
     let open = {
         let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
         Callback::from(move |_: MouseEvent| {
-            // If the protocol is the open one, there is nothing to put beside it.
+            // The open protocol cannot be shown side by side with itself.
             let own = host.read(|session| session.scenario().entry == entry);
             host.act(Action::Edit(Edit::Beside((!own).then_some(entry)), None));
             on_close.emit(());
@@ -220,7 +220,7 @@ fn cells(
         .filter(|(_, word)| figures.violations.iter().any(|id| id == word.id))
         .map(|(_, word)| word)
         .collect();
-    // A violation only counts as a defect if the protocol promises the property.
+    // A violation counts as a defect only if the protocol guarantees the property.
     let promised = entry.tolerates(&plan)
         && broken.iter().any(|word| {
             entry.unpromised(word.id).is_none() && entry.unmet(word.id, &plan, &scenario.settings).is_none()
@@ -234,7 +234,7 @@ fn cells(
         let names = broken.join(lang.marks().semicolon);
         (names, if promised { "bad" } else { "later" })
     };
-    // A run knows from its start which checks do not apply.
+    // The run does not have to be simulated to know which checks do not apply.
     let skipped = if plan.rule.liars().is_empty() { 0 } else { scenario.run().undecided().len() };
     let broken = (words::findings::with_count(words::AND_UNCHECKED, broken.0, skipped, lang), broken.1);
     let [own, least, most] =

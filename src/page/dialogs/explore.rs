@@ -1,4 +1,4 @@
-//! The dialog for exploring all states of a system: the form, the progress and the result.
+//! The model checker's tab in the search dialog, with its form, progress and result.
 
 use super::search::{
     Figure, SearchProps, button, cancel_button, count, elapsed, figures, heard, rate, subject, trouble,
@@ -19,17 +19,19 @@ use quorate::task::{
 };
 use yew::prelude::*;
 
-/// The memory limits to choose from, in MB.
+/// The model checker's memory limits that the user can choose from, in MB.
 const MEMORY_MB: [u32; 4] = [128, 512, 1_024, 2_048];
 
-/// The state of the form.
+/// The values entered in the model checker's form.
 #[derive(Clone, PartialEq)]
 struct Form {
-    /// 0: the open scenario's protocol; otherwise the index in the list of specifications, from 1.
+    /// The system to explore: 0 for the open scenario's protocol, or the 1-based index of a built-in specification.
     what: usize,
-    /// The values of all constants or bounds.
+    /// The values of the built-in specification's constants, or of the search bounds for the open scenario, in form
+    /// order.
     numbers: Vec<u32>,
-    /// For a specification: the weights, and each quorum system; empty texts stand for the defaults.
+    /// For a specification, the text entered for the weights and for each quorum system. An empty string selects
+    /// the default.
     texts: Vec<String>,
     symmetry: bool,
     go_on: bool,
@@ -40,7 +42,8 @@ fn model(what: usize) -> Option<&'static Model> {
     what.checked_sub(1).and_then(|place| MODELS.get(place))
 }
 
-/// The numbers to choose: description, minimum and maximum of each.
+/// Returns the description, minimum and maximum of each numeric input in the model checker's form. `what` is the
+/// index of the selected model.
 fn constants(what: usize) -> Vec<(Text, u32, u32)> {
     match model(what) {
         Some(model) => model.constants.iter().map(|one| (one.help, one.least, one.most)).collect(),
@@ -61,7 +64,7 @@ impl Form {
         Self { what, numbers, texts, symmetry: false, go_on: false, memory: 1 }
     }
 
-    /// The order for the search; constants and quorum systems are written as on the command line.
+    /// Builds the search request. Constants and quorum systems use the command-line syntax.
     fn order(&self, document: impl FnOnce() -> String) -> ExploreOrder {
         let what = match model(self.what) {
             Some(model) => self.specification(model),
@@ -155,7 +158,7 @@ pub(crate) fn Explore(props: &SearchProps) -> Html {
     }
 }
 
-/// A short description of the open scenario.
+/// Describes the open scenario by its protocol and number of nodes.
 fn own(host: &Host, lang: Lang) -> String {
     host.read(|session| {
         let scenario = session.focused().scenario();
@@ -164,7 +167,7 @@ fn own(host: &Host, lang: Lang) -> String {
     })
 }
 
-/// A short description of an order: the system and its numbers.
+/// Describes a search request by its system and its constants or bounds.
 fn about(host: &Host, order: &ExploreOrder, lang: Lang) -> String {
     match &order.what {
         What::Model { model: id, constants, quorums } => {
@@ -179,7 +182,7 @@ fn about(host: &Host, order: &ExploreOrder, lang: Lang) -> String {
     }
 }
 
-/// A change of the form.
+/// A change to one field of the form.
 enum Edit {
     What(usize),
     Number(usize, u32),
@@ -202,7 +205,7 @@ impl Edit {
     }
 }
 
-/// An input for each constant, for the weights and for each quorum system.
+/// Renders an input for each constant, for the weights and for each quorum system.
 fn fields(form: &Form, change: &Callback<Edit>, lang: Lang) -> Html {
     let number = |(place, (name, least, most)): (usize, (Text, u32, u32))| {
         let change = change.clone();
@@ -246,7 +249,7 @@ fn fields(form: &Form, change: &Callback<Edit>, lang: Lang) -> Html {
     }
 }
 
-/// The progress or the result of the search.
+/// Renders the progress or the result of the search.
 fn state(of: &SearchProps, search: &Search, has_liars: bool) -> Html {
     let lang = of.panel.lang;
     if let Some(why) = trouble(search, lang) {
@@ -303,7 +306,7 @@ fn tally(search: &Search, report: &ExploreReport, lang: Lang) -> Html {
     figures(lang, list)
 }
 
-/// The list of properties with their status.
+/// Renders each property with its status.
 fn judged(report: &ExploreReport, lang: Lang) -> Html {
     let line = |(place, property): (usize, &Judged)| {
         let (class, mark, state) = match (property.sometimes, property.seen, report.reached) {
@@ -331,7 +334,7 @@ fn judged(report: &ExploreReport, lang: Lang) -> Html {
     html! { <ul class="checks">{ for report.properties.iter().enumerate().map(line) }</ul> }
 }
 
-/// The shortest violation as a list of steps, with a button that opens it in the player if that is possible.
+/// Renders the shortest counterexample as a list of steps, with a button that opens it in the player if possible.
 fn path(of: &SearchProps, search: &Search, report: &ExploreReport) -> Html {
     let lang = of.panel.lang;
     let open = report.document.as_ref().filter(|_| search.stands != Stands::Going).map(|document| {

@@ -1,5 +1,5 @@
-//! The dialog for finding a failure: tries random schedules around the open scenario, and simplifies the
-//! first that breaks it.
+//! The tab for finding a counterexample. It tries random schedules based on the open scenario, and shrinks the
+//! first one that violates a property.
 
 use super::search::{
     CopyButton, Figure, SearchProps, button, cancel_button, count, elapsed, figures, heard, rate, subject,
@@ -20,9 +20,8 @@ use quorate::session::Action;
 use quorate::task::{FindOrder, FindReport, Found, Order, Report, Size, Stage};
 use yew::prelude::*;
 
-/// The limits to choose from: the most schedules that are tried.
+/// The options for the maximum number of schedules to try.
 const LIMITS: [u64; 3] = [2_000, 20_000, 100_000];
-/// The limit that is chosen at first, by its index.
 const USUAL: usize = 1;
 
 #[component]
@@ -62,12 +61,12 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     }
 }
 
-/// A script is slow to search, and has no flaws to switch on.
+/// Returns whether the nodes are scripts, which are slow to search and have no flaws to enable.
 fn is_script(props: &SearchProps) -> bool {
     props.panel.host.read(|session| session.focused().scenario().script().is_some())
 }
 
-/// Starts a search around what `around` makes of the open scenario.
+/// Starts a search based on the open scenario, after transforming it with `prepare`.
 fn start(host: &Host, searches: &Searches, schedules: u64, around: fn(&Scenario) -> Scenario) {
     let (document, subject) = host.read(|session| {
         let title = |lang| words::title(session, lang);
@@ -78,8 +77,8 @@ fn start(host: &Host, searches: &Searches, schedules: u64, around: fn(&Scenario)
     searches.start(Kind::Find, Order::Find(FindOrder { document, seed, schedules }), subject);
 }
 
-/// Starts a search whose failure opens by itself, if its dialog is still open by then. Where liars are tolerated, the
-/// nodes lie that the verdict names.
+/// Starts a search whose counterexample opens automatically if the dialog is still open. In a Byzantine
+/// fault-tolerant protocol, nodes with enough votes to fork the log are first made Byzantine.
 pub(crate) fn start_and_open(host: &Host, searches: &Searches) {
     searches.set_opens_failure(true);
     start(host, searches, LIMITS[USUAL], |scenario| {
@@ -92,8 +91,9 @@ pub(crate) fn start_and_open(host: &Host, searches: &Searches) {
     });
 }
 
-/// Opens the failure of a search from [`start_and_open`], paused at the violation. Where runs are told it is played,
-/// and so is a fork by liars, which takes few steps. Once the dialog is closed nothing opens by itself, as that would interrupt other work.
+/// Opens the counterexample found by [`start_and_open`], paused at the violation. It is played from the start
+/// instead in a narrated view, or if it is a Byzantine fork, which takes few steps. Nothing opens after the dialog
+/// is closed, because that would interrupt the user.
 #[hook]
 fn use_opening(props: &SearchProps, search: Option<&Search>) {
     let searches = props.searches.clone();
@@ -121,7 +121,7 @@ fn use_opening(props: &SearchProps, search: Option<&Search>) {
     });
 }
 
-/// The seed of the next search. Another search around the same scenario tries other schedules.
+/// Returns the seed for the next search, so that repeating a search on the same scenario tries different schedules.
 fn following(last: Option<&Order>, document: &str) -> u64 {
     if let Some(Order::Find(order)) = last
         && order.document == document
@@ -136,7 +136,7 @@ fn found(search: &Search) -> Option<&Found> {
     report.found.as_ref()
 }
 
-/// Says what varies between schedules and what stays the same.
+/// Renders a list of what the counterexample search varies between its random schedules, and what it keeps fixed.
 fn varied(props: &SearchProps) -> Html {
     let lang = props.panel.lang;
     let flaws = props.panel.host.read(|session| {
@@ -216,7 +216,7 @@ fn tally(search: &Search, report: &FindReport, lang: Lang) -> Html {
     figures(lang, list)
 }
 
-/// The rules that fired in no schedule, and so were not tested.
+/// Renders the protocol rules that did not fire in any schedule and were therefore not tested.
 fn never(search: &Search, report: &FindReport, lang: Lang) -> Html {
     if search.stands == Stands::Going || report.never.is_empty() {
         return html! { <span /> };
@@ -254,7 +254,7 @@ fn result(props: &SearchProps, search: &Search, report: &FindReport, found: &Fou
     }
 }
 
-/// The size of the failure before and after it was simplified.
+/// Renders the size of the counterexample before and after shrinking.
 fn sizes(report: &FindReport, found: &Found, lang: Lang) -> Html {
     let (first, now) = (&found.first, &found.size);
     let row = |name: Text, of: fn(&Size) -> String| {
@@ -278,11 +278,11 @@ fn sizes(report: &FindReport, found: &Found, lang: Lang) -> Html {
     }
 }
 
-/// Buttons to open the failure and to save it.
+/// Renders the buttons that open, save and copy the counterexample.
 fn take_away(props: &SearchProps, found: &Found) -> Html {
     let lang = props.panel.lang;
     let at = Time(found.at_us);
-    // The document is read when a button is pressed, as that takes long for a large one.
+    // Parse the JSON only when a button is pressed, because that is slow for a large scenario.
     let document = found.document.clone();
     let scenario = Callback::from(move |()| from_json(&document).ok());
     let open = {

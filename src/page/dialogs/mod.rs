@@ -1,4 +1,4 @@
-//! The dialogs: the catalogue of the gallery, sharing, comparisons and searches.
+//! The dialogs for the gallery, sharing, comparisons and searches.
 
 pub(crate) mod checkup;
 pub(crate) mod compare;

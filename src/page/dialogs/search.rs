@@ -26,7 +26,7 @@ pub(crate) struct SearchProps {
 }
 
 impl Kind {
-    /// The name for people.
+    /// Returns the name shown in the interface.
     pub(crate) const fn name(self) -> Text {
         match self {
             Self::Find => texts::FIND,
@@ -38,7 +38,7 @@ impl Kind {
     }
 }
 
-/// The dialog with one of the kinds selected.
+/// The search dialog, showing the tab for the selected kind of search.
 #[component]
 pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
     use_searches(&props.searches);
@@ -75,10 +75,10 @@ pub(crate) fn SearchDialog(props: &SearchProps) -> Html {
     }
 }
 
-/// A number with a label.
+/// A statistic's label and formatted value.
 pub(crate) struct Figure(pub(crate) Text, pub(crate) String);
 
-/// Numbers side by side.
+/// Renders a row of statistics.
 pub(crate) fn figures(lang: Lang, list: Vec<Figure>) -> Html {
     let figure = |Figure(name, value): &Figure| {
         html! { <div key={name.en} class="figure"><dt>{ words::capital(name.get(lang)) }</dt><dd>{ value.clone() }</dd></div> }
@@ -86,7 +86,7 @@ pub(crate) fn figures(lang: Lang, list: Vec<Figure>) -> Html {
     html! { <dl class="figures">{ for list.iter().map(figure) }</dl> }
 }
 
-/// A number with thin spaces between thousands: `12 345`.
+/// Formats a number with thin spaces as thousands separators, as in `12 345`.
 pub(crate) fn count(n: u64) -> String {
     let digits = n.to_string();
     let mut out = String::new();
@@ -99,12 +99,11 @@ pub(crate) fn count(n: u64) -> String {
     out
 }
 
-/// A rate per second; a dash until it is known.
+/// Formats a rate per second, or returns a dash if too little time has elapsed.
 pub(crate) fn rate(n: u64, elapsed_ms: f64) -> String {
     if elapsed_ms < 1.0 { "–".to_owned() } else { count((n as f64 * 1e3 / elapsed_ms) as u64) }
 }
 
-/// The time that the search has taken.
 pub(crate) fn elapsed(search: &Search) -> Figure {
     Figure(texts::ELAPSED, say_seconds(search.elapsed_ms))
 }
@@ -113,7 +112,6 @@ fn say_seconds(ms: f64) -> String {
     format!("{} s", words::number(ms / 1e3, 1))
 }
 
-/// A button with an icon.
 pub(crate) fn button(lang: Lang, name: Text, mark: Icon, primary: bool, click: Callback<MouseEvent>) -> Html {
     let class = classes!("btn", primary.then_some("primary"));
     html! { <button {class} type="button" onclick={click}>{ icon(mark) }{ name.get(lang) }</button> }
@@ -152,25 +150,25 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     }
 }
 
-/// The subject of a search.
+/// Renders the name of the scenario, model or file that is being searched.
 pub(crate) fn subject(search: &Search, lang: Lang) -> Html {
     html! { <p class="search-subject">{ search.subject.get(lang).to_owned() }</p> }
 }
 
-/// Says which checks the runs of a search leave out, if any.
+/// Renders a hint that lists the checks that the search skips, if there are any.
 pub(crate) fn unchecked(props: &SearchProps) -> Option<Html> {
     let text = props.panel.host.read(|session| words::findings::unchecked(session, props.panel.lang))?;
     Some(html! { <p class="hint">{ text }</p> })
 }
 
-/// A button that stops a search.
+/// Renders a button that cancels a search.
 pub(crate) fn cancel_button(props: &SearchProps, kind: Kind) -> Html {
     let searches = props.searches.clone();
     let cancel = Callback::from(move |_: MouseEvent| searches.cancel(kind));
     button(props.panel.lang, texts::CANCEL, Icon::Close, false, cancel)
 }
 
-/// Why a search has no result: its worker failed, or the order was refused.
+/// Returns an error message if the search's worker failed or its request was rejected.
 pub(crate) fn trouble(search: &Search, lang: Lang) -> Option<String> {
     match (&search.stands, search.report.as_deref()) {
         (Stands::Failed, None) => Some(texts::WORKER_NO_START.get(lang).to_owned()),
@@ -180,7 +178,7 @@ pub(crate) fn trouble(search: &Search, lang: Lang) -> Option<String> {
     }
 }
 
-/// A status message for screen readers. It should change rarely.
+/// Renders a status message for screen readers only. The text should change rarely.
 pub(crate) fn heard(text: &str) -> Html {
     html! { <p class="unseen" role="status">{ text.to_owned() }</p> }
 }
@@ -192,7 +190,7 @@ pub(crate) struct ChipProps {
     pub(crate) on_show: Callback<Kind>,
 }
 
-/// A button in the header for a running search, or for a result that nobody has seen. It opens the dialog.
+/// A header button that indicates a running search or an unseen result, and opens the search dialog.
 #[component]
 pub(crate) fn SearchChip(props: &ChipProps) -> Html {
     use_searches(&props.searches);
@@ -204,7 +202,7 @@ pub(crate) fn SearchChip(props: &ChipProps) -> Html {
         Stands::Going => ("computing", None, going(&search, lang)),
         Stands::Done | Stands::Cancelled | Stands::Failed => {
             let (class, text) = outcome(&search, lang);
-            // The result of a search says nothing about the open run, so it is not coloured as good.
+            // A search result says nothing about the open run, so it does not get the success colour.
             let (class, mark) = if class == "good" { ("", Icon::Search) } else { (class, Icon::Cross) };
             (class, Some(mark), text.to_owned())
         }

@@ -35,7 +35,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     }
 }
 
-/// Whether a link opens at the present moment by default.
+/// Returns whether a share link should open at the playhead by default.
 fn is_about_moment(session: &Session) -> bool {
     links::has_original(session) || session.is_live()
 }
@@ -132,10 +132,10 @@ fn ShareBody(props: &ShareProps) -> Html {
     }
 }
 
-/// The parts of a run that a picture can show.
+/// The options for which parts of a run an exported image shows.
 const PICTURES: [(Text, Show); 3] =
     [(words::VIEW_SPLIT, Show::Both), (words::VIEW_STAGE, Show::Stage), (words::VIEW_LANES, Show::Lanes)];
-/// The width of a picture in px.
+/// The width of an exported image in px.
 const PICTURE_WIDTH: f64 = 960.0;
 
 later! {
@@ -144,7 +144,7 @@ later! {
     }
 }
 
-/// Saves the moment on show as an SVG file. The code for drawing is fetched when it is needed.
+/// Controls for saving the current moment as an SVG file. The drawing code is fetched on demand.
 #[component]
 fn SavePicture(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);

@@ -1,4 +1,4 @@
-//! The steps of a shortest violation, one of which is selected.
+//! A selectable list of the steps in the model checker's shortest counterexample.
 
 use crate::platform::dom;
 use crate::words::search as texts;
@@ -13,7 +13,8 @@ pub(crate) struct StepsProps {
     pub(crate) lang: Lang,
 }
 
-/// The list of steps, with the state after the selected one beside it. The arrow keys change the selection.
+/// Lists the steps of the model checker's counterexample, and shows the state after the selected step. The arrow
+/// keys change the selection.
 #[component]
 pub(crate) fn Steps(props: &StepsProps) -> Html {
     let lang = props.lang;

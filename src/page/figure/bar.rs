@@ -1,4 +1,4 @@
-//! The outcome bar of a figure, in which all values are equally wide.
+//! A figure's outcome bar, which gives each value of the control the same width.
 
 use super::state::State;
 use crate::host::sliced::in_slices;
@@ -12,13 +12,14 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The height of the bar, which has room for two lines, and the height of one line, in px.
+/// The height of a figure's outcome bar in px, which fits two lines of text.
 pub(super) const HEIGHT: f64 = 27.0;
 const LINE: f64 = 11.0;
-/// The size of a label of one line, relative to the playground's. `figure.css` has the same.
+/// The font size of a single-line label, relative to the playground's. It must match `figure.css`.
 const SCALE: f64 = 1.1;
 
-/// The ranges of the outcome bar, once they are computed.
+/// Computes, in the background, the ranges of the figure's control values that share an outcome. Returns `None`
+/// until they are ready.
 #[hook]
 pub(super) fn use_bar(state: &Rc<State>) -> Option<Rc<[BarRange]>> {
     let ranges = use_state(|| None);
@@ -36,13 +37,13 @@ pub(super) fn use_bar(state: &Rc<State>) -> Option<Rc<[BarRange]>> {
     (*ranges).clone()
 }
 
-/// The first and the last of some values.
+/// Formats a range of control values as `first–last`, or as a single value.
 fn values(figure: &Figure, indices: &Range<usize>, lang: Lang) -> String {
     let [first, last] = [indices.start, indices.end - 1].map(|index| figure.value_text(index, lang));
     if indices.len() > 1 { format!("{}–{last}", first.trim_end_matches(" ms")) } else { last }
 }
 
-/// The bar in words, for screen readers.
+/// Describes the outcome bar for screen readers.
 pub(super) fn description(figure: &Figure, ranges: &[BarRange], lang: Lang) -> String {
     let described = |range: &BarRange| {
         [&values(figure, &range.indices, lang), lang.marks().colon, range.label.get(lang)].concat()
@@ -50,7 +51,8 @@ pub(super) fn description(figure: &Figure, ranges: &[BarRange], lang: Lang) -> S
     ranges.iter().map(described).collect::<Vec<_>>().join(lang.marks().semicolon)
 }
 
-/// A label in one line, or else in smaller letters in up to two. Where “tolerates 2” still does not fit, its number does.
+/// Draws a label on one line, or in a smaller font on up to two lines. If a label such as “tolerates 2” still does
+/// not fit, only its number is drawn.
 fn label(text: &str, extent: (f64, f64)) -> Vec<Shape> {
     let line = |class, text: &str, row: f64| {
         Shape::words(class, (extent.0.midpoint(extent.1), HEIGHT / 2.0 + row * LINE), text)
@@ -75,7 +77,8 @@ fn label(text: &str, extent: (f64, f64)) -> Vec<Shape> {
     }
 }
 
-/// Draws a bar of some width, with its values above it if it `is_for_slider`. A bar with one outcome is omitted.
+/// Draws the outcome bar, with the values above it if `is_for_slider` is set. The bar is omitted if all values have
+/// the same outcome.
 pub(super) fn shapes(
     state: &State,
     ranges: Option<&[BarRange]>,

@@ -1,4 +1,5 @@
-//! The control of a figure, above its outcome bar: a switch for two values, a row of choices for names, or a slider.
+//! A figure's control, shown above its outcome bar. It is a switch for two values, a row of buttons for named
+//! options, or a slider.
 
 use super::bar;
 use super::state::State;
@@ -15,7 +16,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The writer's label for the control, or else the name of its field.
+/// Returns the author's label for the control, or else the name of the field that it varies.
 pub(super) fn label(host: &Host, control: &Control, scenario: &Scenario, lang: Lang) -> String {
     let own = query().and_then(|query| query.get("label")).filter(|label| !label.trim().is_empty());
     own.unwrap_or_else(|| {
@@ -46,7 +47,8 @@ pub(super) fn Picker(PickerProps { panel, state: ByAddress(state), ranges }: &Pi
         Callback::from(move |index| state.set(&host, index))
     };
     let choose = |index: usize| set.reform(move |_: MouseEvent| index);
-    // A switch is one control for the keyboard and for screen readers. Its two ends are only for pointers.
+    // For the keyboard and screen readers, a switch is a single control. The buttons at its two ends are only for
+    // mouse and touch.
     let choices = (0..count).map(|own| {
         html! {
             <button

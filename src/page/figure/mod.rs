@@ -1,4 +1,5 @@
-//! A figure in another page: the diagram, one control with its outcome bar, and one sentence.
+//! An interactive figure embedded in another page. It has a diagram, one control with an outcome bar, and a
+//! one-sentence caption.
 
 quorate::model::translations!(crate::figure);
 
@@ -28,9 +29,9 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct FigureProps {
     pub(crate) panel: PanelProps,
-    /// The fingerprint of the trace.
+    /// The fingerprint of the run's trace, exposed in the `data-trace` attribute.
     pub(crate) trace: Option<String>,
-    /// The parts that every embed has.
+    /// The elements that all embeds share.
     pub(crate) children: Html,
 }
 
@@ -51,7 +52,7 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
         });
     }
     let statement = state.statement(&host);
-    // The sentence comes last, so the whole figure has scrolled into view when it has.
+    // The sentence is at the bottom, so once it is visible, the whole figure has scrolled into view.
     let foot = use_node_ref();
     {
         let (state, host, foot) = (Rc::clone(&state), host.clone(), foot.clone());
@@ -75,13 +76,13 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
         host.read(|session| links::link_to_open(&host, session))
     });
     let (tapping, of_picture) = quorums::tapping(&state, &host, lang).unzip();
-    // The figure's own sentence is only true of its own picture.
+    // The default sentence describes only the default diagram, so replace it after a tap or at another time.
     let is_tapped = state.taps.get() != quorums::Taps::default();
     let statement = statement.map(|own| of_picture.filter(|_| is_tapped || at != own.at).unwrap_or(own));
     let is_on_the_way = is_playing || statement.as_ref().is_some_and(|statement| at < statement.at);
     let (sentence, tone) = match (&statement, caption.filter(|_| is_on_the_way)) {
         (_, Some(caption)) => (caption, ""),
-        // The picture does not show this yet.
+        // Playback has not reached the moment that the sentence describes, so label it as the outcome.
         (Some(statement), None) if at < statement.at && !statement.sentence.get(lang).is_empty() => {
             (said!(lang, "Outcome: {sentence}", sentence = statement.sentence.get(lang)), "")
         }
@@ -109,7 +110,7 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
                 if matches!(state.view, View::Lanes | View::Split) { <Glance panel={panel.clone()} movable=false has_strip=false /> }
             </div>
             <div class="figure-row">
-                // The view of the quorums does not change with time.
+                // The Quorums view does not change over time, so it has no play button.
                 <button class="btn quiet" type="button" hidden={state.view == View::Quorums} aria-label={play.clone()} onclick={toggle}>
                     { icon(if is_playing { Icon::Pause } else { Icon::Play }) }
                     <span>{ if is_on_the_way { format!("{} ms", at.0 / 1_000) } else { play.clone() } }</span>

@@ -1,4 +1,5 @@
-//! The reader's taps in a Quorums figure, which take nodes down or, with `edits="quorums"`, pick two groups.
+//! Handles taps in a Quorums figure. A tap takes a node down or, with `edits="quorums"`, picks the members of two
+//! groups.
 
 use super::state::State;
 use crate::host::Host;
@@ -14,10 +15,11 @@ use quorate::session::Session;
 use std::rc::Rc;
 use yew::Callback;
 
-/// The field of the fragment that keeps the taps, so that a reload restores them.
+/// The URL fragment key that stores which nodes the reader has toggled, so that a reload restores them.
 pub(super) const TAPS: &str = "taps";
 
-/// The nodes in which the picture differs from the scenario's own.
+/// The nodes that the reader has tapped in a quorum figure, either to take them down or up, or to change the
+/// members of the two compared groups.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) struct Taps {
     nodes: NodeSet,
@@ -33,13 +35,14 @@ impl Taps {
         Self { nodes, groups: [first, second] }
     }
 
-    /// Their part of the fragment; empty if there are none.
+    /// Encodes the tapped nodes for the URL fragment. Returns an empty string if there are none.
     pub(super) fn to_address(self) -> String {
         let [nodes, first, second] = [self.nodes, self.groups[0], self.groups[1]].map(NodeSet::bits);
         if self == Self::default() { String::new() } else { format!("&{TAPS}={nodes}.{first}.{second}") }
     }
 
-    /// Those that still apply after the control has changed the scenario. Groups begin again as its quorums.
+    /// Returns the tapped nodes that still apply after the figure's control has changed the scenario. The two
+    /// compared groups are reset to the new scenario's quorums.
     pub(super) fn carried_over(self, before: &Scenario, after: &Scenario) -> Self {
         let is_same = before.faults == after.faults && before.weights.len() == after.weights.len();
         Self { nodes: if is_same { self.nodes } else { NodeSet::EMPTY }, ..Self::default() }
@@ -65,7 +68,8 @@ fn picture(session: &Session) -> QuorumPicture<'_> {
     QuorumPicture::new(session.scenario(), session.run(), session.frame())
 }
 
-/// What the reader can tap, and the statement about the picture as it is now; `None` if there is nothing to tap.
+/// Returns the tap state and handler, and a statement that describes the current diagram. Returns `None` if nothing
+/// can be tapped.
 pub(super) fn tapping(state: &Rc<State>, host: &Host, lang: Lang) -> Option<(Tapping, Statement)> {
     let edits = query()?.get("edits");
     if state.view != View::Quorums || edits.as_deref() == Some("none") {

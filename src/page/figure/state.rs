@@ -1,4 +1,4 @@
-//! The value of a figure's control, and the moment that the figure shows.
+//! The state of an embedded figure: its control's value and its target time, at which playback stops.
 
 use super::quorums::{TAPS, Taps};
 use crate::host::asked::{View, excerpt, query};
@@ -14,23 +14,25 @@ use quorate::session::{Action, Session, Speed};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// The wall time in which a run without a story plays up to its moment, in ms.
+/// The wall-clock duration of a figure's playback if its scenario has no story, in ms.
 const PLAY_MS: f64 = 7_000.0;
-/// The time that the control rests before its value goes into the address, in ms. Browsers refuse frequent changes.
+/// How long the control must be idle before its value is written to the URL, in ms. Browsers reject frequent URL
+/// changes.
 const KEEP_MS: i32 = 300;
-/// The field of the fragment that keeps the index of the value, so that a reload restores it.
+/// The URL fragment key that stores the index of the selected value, so that a reload restores it.
 const VALUE: &str = "value";
 
 pub(super) struct State {
     pub(super) figure: Figure,
     pub(super) view: View,
-    /// Whether the writer has asked for `autoplay`.
+    /// Whether the author set `autoplay`.
     pub(super) is_autoplay: bool,
-    /// Whether the figure is still to play by itself.
+    /// Whether the figure will start playing when it scrolls into view.
     pub(super) awaits_reader: Cell<bool>,
     index: Cell<usize>,
     pub(super) taps: Cell<Taps>,
-    /// The statement about the run, once that is computed. Its time is the moment to show.
+    /// The sentence that describes the run's outcome, once it is computed. Playback stops at the time that it
+    /// describes.
     statement: RefCell<Option<Statement>>,
     /// The diagram of the run in the Sequence view.
     sequence: RefCell<Option<Rc<RefCell<SequenceFigure>>>>,
@@ -38,11 +40,11 @@ pub(super) struct State {
     keep: Cell<Option<Timeout>>,
 }
 
-/// The figure that was opened last.
+/// The most recently opened figure.
 #[derive(Default)]
 struct Latest(RefCell<Option<Rc<State>>>);
 
-/// Opens the figure that the address asks for, and returns the scenario to begin with.
+/// Opens the figure that the URL specifies, and returns its initial scenario.
 pub(crate) fn open(page: &Page, scenario: &Scenario, at: Option<Time>) -> Result<Scenario, Words> {
     let (vary, view) =
         (query().and_then(|query| query.get("vary")), page.asked().view.unwrap_or(View::Stage));
@@ -51,7 +53,7 @@ pub(crate) fn open(page: &Page, scenario: &Scenario, at: Option<Time>) -> Result
     let kept = field(&dom::fragment(), VALUE).and_then(|index| index.parse().ok());
     let is_autoplay =
         query().and_then(|query| query.get("autoplay")).is_some_and(|value| value != "0" && value != "false");
-    // A value in the address shows that the figure has played, or has been used, before it slept.
+    // A value in the URL means that the figure already played or was used before its iframe was suspended.
     let awaits_reader = Cell::new(is_autoplay && kept.is_none() && view != View::Quorums);
     let kept = kept.filter(|index| figure.control().is_some_and(|control| *index < control.count()));
     let index = kept.unwrap_or_else(|| figure.initial());
@@ -73,14 +75,15 @@ pub(crate) fn open(page: &Page, scenario: &Scenario, at: Option<Time>) -> Result
     Ok(first)
 }
 
-/// The fragment of the address without the reader's value and taps.
+/// Returns the URL fragment without the figure's selected control value and tapped nodes.
 pub(crate) fn without_value() -> String {
     let fragment = dom::fragment();
     let others = fragment.split('&').filter(|field| !matches!(field.split('=').next(), Some(VALUE | TAPS)));
     others.collect::<Vec<_>>().join("&")
 }
 
-/// Plays the run up to the figure's moment. If it is there already, it plays from its start.
+/// Plays the figure's run up to the moment that the figure illustrates. If the run is already there, it is replayed
+/// from the start.
 pub(crate) fn play(host: &Host) {
     let state = State::of(host);
     if state.awaits_reader.get() {
@@ -95,7 +98,7 @@ pub(crate) fn play(host: &Host) {
                     .telling(host.lang())
                     .is_some_and(|telling| state.is_autoplay || telling.stop.at <= start)
         });
-        // Seeking alone gives a caption no reading time.
+        // Restart the narration, because seeking alone would not pause for the caption to be read.
         if has_caption {
             host.act(Action::Tell(0));
         }
@@ -112,7 +115,7 @@ impl State {
         self.index.get()
     }
 
-    /// Shows the run of another value.
+    /// Selects a value of the control and shows its run.
     pub(super) fn set(&self, host: &Host, index: usize) {
         self.index.set(index);
         host.state::<FigurePainter>().0.take();
@@ -140,7 +143,8 @@ impl State {
         self.keep.set(Some(Timeout::new(KEEP_MS, keep)));
     }
 
-    /// The statement about the run; `None` while that is being computed. A new one moves the run to its moment.
+    /// Returns the statement about the run's outcome, or `None` while the run is being computed. When a new
+    /// statement is created, the playhead moves to its time.
     pub(super) fn statement(&self, host: &Host) -> Option<Statement> {
         if self.statement.borrow().is_none() && host.read(Session::computing).is_none() {
             let (mut statement, end) = host.read(|session| {
@@ -163,7 +167,8 @@ impl State {
         self.statement.borrow().clone()
     }
 
-    /// Prepares the Sequence view for a sentence about a time, and returns the moment at which it is complete.
+    /// Prepares the Sequence view to illustrate the time `about`, and returns the time at which the diagram is
+    /// complete.
     fn prepare_sequence(&self, host: &Host, about: Time) -> Time {
         let sequence = host.read(|session| {
             let at = self.figure.moment().map(|at| at.min(session.run().computed()));
@@ -178,13 +183,14 @@ impl State {
         moment
     }
 
-    /// The figure's moment, if the run has come to it.
+    /// Returns the time at which the figure's playback stops, or `None` if the playhead has not reached it.
     fn reached(&self, session: &Session) -> Option<Time> {
         self.statement.borrow().as_ref().map(|statement| statement.at).filter(|at| session.frame().at >= *at)
     }
 
     pub(super) fn stop_at_moment(&self, host: &Host, session: &Session) {
-        // A caption at that very moment gets its reading time first. At its end, a run pauses by itself.
+        // Wait until the playhead is past the target time, so that a caption at that time can be read first. At the
+        // end of the run, playback has already paused by itself.
         if let Some(at) = self.reached(session).filter(|at| {
             session.frame().at > *at
                 && (session.playback().playing
@@ -194,7 +200,7 @@ impl State {
             host.act(Action::SeekPast(at));
         }
         self.was_playing.set(session.playback().playing);
-        // Without captions to wait for, a sequence diagram sets its own pace.
+        // If there are no captions to wait for, the sequence diagram chooses the playback speed.
         if let (true, Speed::Ratio(ratio)) = (session.playback().playing, session.playback().speed)
             && let Some(sequence) = &*self.sequence.borrow()
         {

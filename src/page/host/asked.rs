@@ -1,4 +1,4 @@
-//! Reads how the page is to be shown: on its own, or embedded in another page.
+//! Parses the URL options that determine how the page is displayed, standalone or embedded.
 
 use super::mode::{Mode, field};
 use super::{Theme, storage};
@@ -9,57 +9,57 @@ use quorate::scenario;
 use std::sync::OnceLock;
 use wasm_bindgen::JsValue;
 
-/// A part of the workbench that an embedded page shows on its own.
+/// The part of the Details view that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum View {
-    /// Stage and timeline.
+    /// The diagram and the timeline.
     Split,
-    /// The stage alone.
+    /// Only the cluster diagram.
     Stage,
-    /// The timeline alone.
+    /// Only the timeline.
     Lanes,
-    /// The stage alone, as a sequence diagram.
+    /// Only the sequence diagram.
     Sequence,
-    /// The stage alone, with nothing but the quorums.
+    /// Only the diagram of the quorums.
     Quorums,
 }
 
-/// The controls of an embedded page.
+/// The playback controls that an embed shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Controls {
-    /// The complete transport.
+    /// All playback controls.
     Full,
-    /// Play, steps and time.
+    /// The play button, the step buttons and the time.
     #[default]
     Play,
     /// No controls.
     None,
 }
 
-/// The options in the address:
+/// The display options in a URL such as
 /// `?embed&controls=play&theme=dark&lang=zh#scenario=raft/leader-crash&open=stage`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Asked {
     /// Whether the page is embedded in another one.
     pub(crate) embed: bool,
-    /// The part of the workbench to show; `None`: the run in its `mode`.
+    /// The part of the Details view to show, or `None` to use the layout of `mode`.
     pub(crate) view: Option<View>,
     /// The mode in which the run is shown.
     pub(crate) mode: Mode,
-    /// The controls.
+    /// The playback controls to show.
     pub(crate) controls: Controls,
-    /// Whether it is on a slide, and shows only its picture and its sentence.
+    /// Whether the embed is on a slide, where it shows only the diagram and the caption.
     pub(crate) is_slide: bool,
-    /// Whether it is a figure, which has a view but no mode, and only its own control.
+    /// Whether the embed is an interactive figure, which shows one diagram and one parameter control instead of the
+    /// full player.
     pub(crate) is_figure: bool,
-    /// The colours, if the address names them.
+    /// The colour theme, if the URL specifies one.
     pub(crate) theme: Option<Theme>,
-    /// The language, if the address names one.
+    /// The language, if the URL specifies one.
     pub(crate) lang: Option<Lang>,
 }
 
 impl Asked {
-    /// The options in the address.
     pub(super) fn read() -> Self {
         let query = query();
         let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
@@ -85,10 +85,10 @@ impl Asked {
 }
 
 impl View {
-    /// All parts, in the order in which they are offered.
+    /// All views, in display order.
     pub(crate) const ALL: [Self; 5] = [Self::Split, Self::Stage, Self::Lanes, Self::Sequence, Self::Quorums];
 
-    /// The view with which the stage starts, if it is not the scene.
+    /// Returns the diagram's initial view, or `None` for the default Scene view.
     pub(crate) const fn staged(self) -> Option<scenario::View> {
         match self {
             Self::Sequence => Some(scenario::View::Sequence),
@@ -101,7 +101,7 @@ impl View {
         Self::ALL.into_iter().find(|view| view.name() == name)
     }
 
-    /// The name in the address.
+    /// Returns the name used in URLs.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Split => "split",
@@ -114,10 +114,10 @@ impl View {
 }
 
 impl Controls {
-    /// All choices, in the order in which they are offered.
+    /// All options, in display order.
     pub(crate) const ALL: [Self; 3] = [Self::Full, Self::Play, Self::None];
 
-    /// The name in the address.
+    /// Returns the name used in URLs.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Full => "full",
@@ -127,7 +127,8 @@ impl Controls {
     }
 }
 
-/// The part of the run that the Sequence view of an embed shows. A `since` that is not a time counts as absent.
+/// Returns the part of the run that an embed's Sequence view shows. A `since` parameter that is not a valid time is
+/// ignored.
 pub(crate) fn excerpt() -> Excerpt<'static> {
     static HIDE: OnceLock<String> = OnceLock::new();
     let get = |name| query().filter(|query| query.has("embed")).and_then(|query| query.get(name));
@@ -138,7 +139,7 @@ pub(crate) fn excerpt() -> Excerpt<'static> {
     Excerpt { since, hide: HIDE.get_or_init(|| get("hide").unwrap_or_default()) }
 }
 
-/// The query of the address.
+/// Returns the query parameters of the page's URL.
 pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
     web_sys::UrlSearchParams::new_with_str(&dom::window()?.location().search().ok()?).ok()
 }

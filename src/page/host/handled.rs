@@ -1,4 +1,4 @@
-//! The parameter that a person has taken hold of. The strip shows what its other values would do.
+//! Tracks the parameter that the user is editing. The outcome bar shows the results for its other values.
 
 use super::Host;
 use quorate::scenario::Parameter;
@@ -10,9 +10,10 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct Handled {
     pub(crate) parameter: Cell<Option<Parameter>>,
-    /// Whether a pointer holds it.
+    /// Whether the parameter is being dragged.
     pub(crate) is_dragged: Cell<bool>,
-    /// The parameter of the strip and its ranges, once they are known.
+    /// The parameter that the outcome bar shows, and the ranges of its values that share an outcome, once they are
+    /// computed.
     pub(crate) ranges: RefCell<Option<(Parameter, Rc<[OutcomeRange]>)>>,
 }
 
@@ -21,7 +22,7 @@ impl Host {
         &self.inner.handled
     }
 
-    /// The ranges of a parameter, if the strip has them.
+    /// Returns the ranges of a parameter's values that lead to the same outcome, if the outcome bar has computed them.
     pub(crate) fn ranges(&self, parameter: Parameter) -> Option<Rc<[OutcomeRange]>> {
         self.handled()
             .ranges
@@ -31,7 +32,7 @@ impl Host {
             .map(|(_, ranges)| Rc::clone(ranges))
     }
 
-    /// Notes that a parameter has the focus, or is dragged.
+    /// Records that a parameter has the focus or is being dragged.
     pub(crate) fn handle(&self, parameter: Parameter, is_dragged: bool) {
         self.handled().parameter.set(Some(parameter));
         self.handled().is_dragged.set(is_dragged);
@@ -39,7 +40,7 @@ impl Host {
         self.refresh();
     }
 
-    /// The value of a parameter in the lab with the focus, after the changes that wait for the rest of the page.
+    /// Returns a parameter's value in the focused run, including edits that are waiting for the editing code to load.
     pub(crate) fn value(&self, parameter: Parameter) -> Option<u64> {
         let waiting = self.inner.later.borrow().iter().rev().find_map(|intent| {
             if let Intent::Set { parameter: own, value, .. } = intent
@@ -53,7 +54,7 @@ impl Host {
         waiting.or_else(|| self.read(|session| parameter.value(session.focused().scenario())))
     }
 
-    /// Sets a parameter. Changes with the same gesture number are undone together.
+    /// Sets a parameter. Changes with the same gesture ID are undone together.
     pub(crate) fn set(&self, parameter: Parameter, value: u64, gesture: Option<u32>) {
         self.perform(Intent::Set { parameter, value, gesture });
     }

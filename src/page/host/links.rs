@@ -1,4 +1,4 @@
-//! Links to what is open, and the page as a file that opens one.
+//! Builds share links for the open scenario, and saves the page as a standalone HTML file.
 
 use super::Host;
 use super::mode::{Mode, field};
@@ -11,17 +11,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-/// The number of links that are kept: that of the open scenario, with and without a title, and its original's.
+/// The number of cached links: the open scenario's with and without a title, and its original's.
 const LINKS_KEPT: usize = 3;
 
-/// A scenario and its original, and the link to the scenario.
+/// A cache entry that holds a scenario, its unedited original, and the scenario's share link.
 type Link = ([Rc<Scenario>; 2], String);
 
-/// The links that were used last.
+/// The most recently used links.
 #[derive(Default)]
 struct Recent(RefCell<Vec<Link>>);
 
-/// The link to a scenario that was made from `original`. It is kept, as writing a large one takes long.
+/// Returns the link to a scenario derived from `original`. The result is cached because encoding a large scenario
+/// is slow.
 pub(crate) fn link_to(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
     let recent = host.state::<Recent>();
     let mut links = recent.0.borrow_mut();
@@ -35,10 +36,11 @@ pub(crate) fn link_to(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenar
     link
 }
 
-/// Makes a parameter from an index.
+/// A function that builds a scenario parameter from the index of its fault, node, phase or setting.
 type Indexed = fn(u8) -> Parameter;
 
-/// The parameters, as the field `strip` names them before an index: `start-1`.
+/// The URL name and constructor of each kind of parameter that the outcome bar can show. In a link's `strip` field,
+/// the name is followed by an index, as in `start-1`.
 const PARAMETERS: [(&str, Indexed); 7] = [
     ("fault", |index| Parameter::Fault(index.into())),
     ("start", |index| Parameter::Start(index.into())),
@@ -49,14 +51,14 @@ const PARAMETERS: [(&str, Indexed); 7] = [
     ("setting", |index| Parameter::Setting(index.into())),
 ];
 
-/// The parameter whose strip a fragment asks for.
+/// Parses the outcome bar's parameter from a URL fragment.
 pub(crate) fn strip_in(fragment: &str) -> Option<Parameter> {
     let (name, index) = field(fragment, "strip")?.split_once('-')?;
     Some(PARAMETERS.iter().find(|(known, _)| *known == name)?.1(index.parse().ok()?))
 }
 
-/// Whether a link to the open scenario carries its original. An attempt at a goal carries its lesson instead, and neither a
-/// lesson nor a student's work is an experiment.
+/// Returns whether a link to the open scenario should include the unedited original for comparison. An attempt at a
+/// goal includes its lesson instead. Lessons and students' work are not compared with an original.
 pub(crate) fn has_original(session: &Session) -> bool {
     let (scenario, opened) = (session.scenario(), session.opened());
     session.is_edited()
@@ -67,13 +69,14 @@ pub(crate) fn has_original(session: &Session) -> bool {
         && (scenario.entry, scenario.script()) == (opened.entry, opened.script())
 }
 
-/// The last original that was put into a link, and its field.
+/// Caches the last original scenario that was included in a link, with its encoded URL field.
 #[derive(Default)]
 struct LastOriginal(RefCell<Option<(Rc<Scenario>, String)>>);
 
-/// The link to an edited copy, with its original and the parameter of the strip, unless these make it too long to be opened.
+/// Returns the link to an edited scenario. It includes the original and the outcome bar's parameter, unless they
+/// would make the link too long to open.
 pub(crate) fn link_with_original(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
-    /// The room for the moment and the mode.
+    /// Space reserved for the link's time and mode fields.
     const SPARE: usize = 100;
     let (link, last) = (link_to(host, scenario, original), host.state::<LastOriginal>());
     let mut last = last.0.borrow_mut();
@@ -86,18 +89,19 @@ pub(crate) fn link_with_original(host: &Host, scenario: &Rc<Scenario>, original:
     if link.len() + named.len() + SPARE > LINK_MAX { link } else { link + named + &strip.unwrap_or_default() }
 }
 
-/// The link to the open scenario, without a moment, a mode or a goal.
+/// Returns the link to the open scenario, without a time, mode or goal.
 pub(crate) fn link_to_open(host: &Host, session: &Session) -> String {
     let write = if has_original(session) { link_with_original } else { link_to };
     write(host, session.revision(), session.origin()) + live_field(session.is_live())
 }
 
-/// The field of a link that makes its run live, or nothing.
+/// Returns the URL parameter that opens a run in live mode, or an empty string if `is_live` is false.
 pub(crate) const fn live_field(is_live: bool) -> &'static str {
     if is_live { "&live=1" } else { "" }
 }
 
-/// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
+/// Returns the link suffix that resumes the lesson goal at the given story step. It includes the lesson if the
+/// scenario is an edited copy of it.
 pub(crate) fn goal(host: &Host, scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
     if Rc::ptr_eq(scenario, lesson) {
         format!("&goal={beat}")
@@ -106,16 +110,16 @@ pub(crate) fn goal(host: &Host, scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, 
     }
 }
 
-/// The link to the open scenario, at the moment `at` if given. An attempt at a goal includes its lesson.
+/// Returns the link to the open scenario, at time `at` if given. An attempt at a goal includes its lesson.
 pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
     let link = link_to_open(host, session) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    // A link opens in the view in which it was made. Without its story, a run would open with the details.
+    // A link should open in the current view. By default, a run without a story opens in the Details view.
     let is_untold = Mode::of_link(session.scenario()) == Mode::Workbench && !session.is_live();
     let open = match (host.is_told(), is_untold) {
         (true, true) => "&open=watch",
-        // An author's link is for the lesson's readers.
+        // A lesson author's link is meant for readers, so it does not open the Details view.
         (false, false) if !session.is_written() => "&open=workbench",
         _ => "",
     };
@@ -124,7 +128,7 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     link + open + &of_goal(&link_to(host, lesson, lesson), goal)
 }
 
-/// Saves the whole page as one file that opens with a fragment.
+/// Saves the playground as a single HTML file that opens with the given URL fragment.
 pub(crate) fn save_page(host: &Host, fragment: String, name: String) {
     let host = host.clone();
     spawn_local(async move {

@@ -1,4 +1,4 @@
-//! The state shared by all panels: the open session, and the page's language and colours.
+//! The state shared by all panels: the open session, the language and the colour theme.
 //!
 //! Panels use `Host` to read the session, queue user actions (`Intent`) and open components from higher layers, such as
 //! dialogs, which they cannot import directly. `Host` also stores state that must outlive a component.
@@ -37,10 +37,10 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::{AttrValue, Callback, Html, MouseEvent};
 
-/// The colours of the page.
+/// The page's colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Theme {
-    /// As set in the operating system.
+    /// Follows the operating system's setting.
     #[default]
     Auto,
     /// Dark on light.
@@ -49,28 +49,28 @@ pub(crate) enum Theme {
     Dark,
 }
 
-/// A request of a panel to the page that is not an action of the session.
+/// A request from a panel to the page shell, for anything that is not a session action.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Wish {
     /// Request an animation frame, as something has to be computed or painted.
     Frame,
     /// Show a short message.
     Toast(AttrValue),
-    /// Show why something could not be done, with a button if it can be retried.
+    /// Show an error message, with a retry button if there is a callback.
     Complaint(AttrValue, Option<yew::Callback<()>>),
-    /// Fetch the part of the page that can change a scenario.
+    /// Download the wasm part that contains the scenario editing code.
     Change,
     /// Show a dialog.
     Show(Shown),
-    /// Show a tab of the inspector; on a phone, its sheet.
+    /// Show an inspector tab. On a phone, this opens the inspector's sheet.
     Reveal(Tab),
-    /// Search for a failure, and open it when it is found.
+    /// Search for a counterexample, and open it when it is found.
     Failure,
-    /// Show the stage of the workbench, with nothing over it.
+    /// Show the diagram in the Details view, closing anything that covers it.
     Stage,
-    /// Show the run as it is watched, with nothing over it.
+    /// Switch to the Watch view, closing anything that covers it.
     Watch,
-    /// Show the editor of the lesson, at this step if given.
+    /// Show the lesson editor, at this story step if given.
     Lesson(Option<usize>),
     /// Open a file of any kind, or several files that describe one cluster.
     Open(js_sys::Array),
@@ -78,15 +78,15 @@ pub(crate) enum Wish {
     History(web_sys::File),
 }
 
-/// The shortest and the longest reading time, relative to the usual.
+/// The minimum and maximum multiplier for the time that a caption is shown.
 const PACES: (f64, f64) = (0.25, 4.0);
 
-/// A function that paints. It is called once in every animation frame in which the moment, the size or the
-/// colours have changed.
+/// A drawing callback. It is called once in every animation frame in which the playhead, the size or the theme has
+/// changed.
 pub(crate) type Painter = Rc<dyn Fn(&Session)>;
 
-/// The state shared by all panels. Clones are cheap and refer to the same state; two hosts are equal if they
-/// do.
+/// A handle to the state shared by all panels. Cloning is cheap, and two handles are equal if they refer to the
+/// same state.
 #[derive(Clone)]
 pub(crate) struct Host {
     inner: Rc<Inner>,
@@ -95,44 +95,44 @@ pub(crate) struct Host {
 struct Inner {
     page: Page,
     session: RefCell<Session>,
-    /// Intents that arrived while the session was being read.
+    /// User commands that arrived while the session was borrowed, and are performed when the borrow ends.
     waiting: RefCell<Vec<Intent>>,
-    /// Changes that arrived before the part of the page that can make them.
+    /// Scenario edits that are waiting for the lazily loaded editing code to arrive.
     later: RefCell<Vec<Intent>>,
-    /// A swipe that arrived before that part.
+    /// A swipe or a node drag that arrived before the editing code was loaded.
     swiped: Cell<Option<Parting>>,
-    /// The view of the stage that was asked for; `None`: that of the story.
+    /// The selected diagram view, or `None` to let the story choose.
     view: Cell<Option<View>>,
     painters: RefCell<Vec<(u32, Painter)>>,
     next: Cell<u32>,
     /// Whether panels may show outdated information.
     stale: Cell<bool>,
-    /// Whether painters must be called although the moment is the same.
+    /// Whether the paint callbacks must be called even if the playhead has not moved.
     repaint: Cell<bool>,
     naming: RefCell<names::Naming>,
     lang: Cell<Lang>,
     theme: Cell<Theme>,
     colours: Cell<u32>,
-    /// The reading time, relative to the usual.
+    /// The multiplier for the time that a caption is shown.
     pace: Cell<f64>,
-    /// Whether the reader can answer questions and try goals.
+    /// Whether the run is narrated, so that the user can answer questions and attempt goals.
     answers: Cell<bool>,
-    /// Whether the open cluster comes from a file of the person's own.
+    /// Whether the open cluster was imported from the user's own file.
     is_imported: Cell<bool>,
     import_notes: RefCell<Vec<Words>>,
     /// The names and addresses of the last imported nodes. They are never stored or shared.
     import_names: RefCell<Vec<(String, Vec<String>)>>,
-    /// Whether somebody waits for the interpreter.
+    /// Whether the page is waiting for the JavaScript interpreter to load.
     is_fetching: Cell<bool>,
-    /// The record of the trace that was sought last.
+    /// The index of the trace record that the user last jumped to.
     sought: Cell<Option<usize>>,
     handled: handled::Handled,
-    /// The sentence of the story, which stays when the details are opened.
+    /// The story's current caption, which stays visible when the Details view is opened.
     said: RefCell<Option<said::Said>>,
     caption_on_stage: RefCell<String>,
     embedded: bool,
     wish: Callback<Wish>,
-    /// The functions of the rest of the page, once it is there.
+    /// The entry points of the editing code, once it is loaded.
     rest: Cell<Option<&'static Rest>>,
 }
 
@@ -185,48 +185,50 @@ impl Host {
         host
     }
 
-    /// The page to which the host belongs.
+    /// Returns the page that the host belongs to.
     pub(crate) fn page(&self) -> &Page {
         &self.inner.page
     }
 
-    /// State that outlives the components that use it: see [`Page::state`].
+    /// Returns state that outlives the components that use it. See [`Page::state`].
     pub(crate) fn state<T: Default + 'static>(&self) -> Rc<T> {
         self.inner.page.state()
     }
 
-    /// Reads the session.
+    /// Calls a function with the session borrowed, and then performs any intents that were queued meanwhile.
     pub(crate) fn read<T>(&self, look: impl FnOnce(&Session) -> T) -> T {
         let out = look(&self.inner.session.borrow());
         self.catch_up();
         out
     }
 
-    /// Carries out an intent, or says why it is refused. Panels and painters are updated in the next frame.
+    /// Performs a user command on the session, or shows why it was rejected. Panels and canvases are updated in the
+    /// next frame.
     pub(crate) fn perform(&self, intent: Intent) {
         self.inner.waiting.borrow_mut().push(intent);
         self.catch_up();
     }
 
-    /// The same for an action.
+    /// Performs an `Action` by wrapping it in an intent.
     pub(crate) fn act(&self, action: Action) {
         self.perform(Intent::Act(action));
     }
 
-    /// See [`Session::suspend`].
+    /// Suspends a live run if `begins` is true, or resumes it otherwise. Other runs are unaffected. See
+    /// [`Session::suspend`].
     pub(crate) fn suspend(&self, begins: bool) {
         if self.read(Session::is_live) {
             self.perform(Intent::Live(LiveIntent::Suspend(begins)));
         }
     }
 
-    /// Carries out the waiting intents. If the session is being read, they are carried out after that.
+    /// Performs the queued user commands. If the session is borrowed, they stay queued until the borrow ends.
     fn catch_up(&self) {
         if self.inner.waiting.borrow().is_empty() {
             return;
         }
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return };
-        // The lesson whose goal's solution is being recorded, if any.
+        // The open lesson, if its author is recording the solution to a goal.
         let recorded = session.recorded().map(|_| Rc::clone(session.opened()));
         for intent in self.inner.waiting.take() {
             if let Intent::Act(Action::SeekRecord(record)) = intent {
@@ -260,7 +262,7 @@ impl Host {
         self.report();
     }
 
-    /// Shows the result of a change, and says what was refused or left out.
+    /// Refreshes the page after an edit, and notifies the user of anything that was rejected or omitted.
     fn report(&self) {
         let mut session = self.inner.session.borrow_mut();
         let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
@@ -294,12 +296,13 @@ impl Host {
         self.inner.session.borrow_mut().clear_history();
     }
 
-    /// See [`Session::set_presented`]. The session must not be borrowed.
+    /// Tells the session whether the page is in presentation mode. The session must not be borrowed. See
+    /// [`Session::set_presented`].
     pub(super) fn set_presented(&self, is_presented: bool) {
         self.inner.session.borrow_mut().set_presented(is_presented);
     }
 
-    /// Splits or heals the network from now on.
+    /// Partitions or heals the network at the playhead, or moves a node to another site.
     pub(crate) fn part(&self, parting: Parting) {
         match self.inner.rest.get() {
             Some(rest) => (rest.part)(self, parting),
@@ -310,12 +313,13 @@ impl Host {
         }
     }
 
-    /// Whether the open cluster comes from a file of the person's own, so that the page asks for its sites.
+    /// Whether the open cluster was imported from the user's own file, in which case the page asks which site each
+    /// node is in.
     pub(crate) fn is_imported(&self) -> &Cell<bool> {
         &self.inner.is_imported
     }
 
-    /// What was left out or assumed when the open cluster was read from a file.
+    /// Returns the notes on what the importer omitted or assumed for the open cluster.
     pub(crate) fn import_notes(&self) -> &RefCell<Vec<Words>> {
         &self.inner.import_notes
     }
@@ -324,12 +328,13 @@ impl Host {
         &self.inner.import_names
     }
 
-    /// The record of the trace that was sought since the last selection. The session only knows its event.
+    /// Returns the trace record that the user jumped to since the last selection. The session tracks only the
+    /// event, which may have several records.
     pub(crate) fn sought(&self) -> Option<usize> {
         self.inner.sought.get()
     }
 
-    /// Whether somebody waits for the interpreter.
+    /// Returns whether the page is waiting for the JavaScript interpreter to load.
     pub(crate) fn is_fetching(&self) -> bool {
         self.inner.is_fetching.get()
     }
@@ -339,24 +344,23 @@ impl Host {
         self.refresh();
     }
 
-    /// Shows the run as it is watched.
     pub(crate) fn watch(&self) {
         self.inner.wish.emit(Wish::Watch);
     }
 
-    /// Whether the rest of the page is there.
+    /// Returns whether the lazily loaded editing code is available.
     pub(crate) fn has_rest(&self) -> bool {
         self.inner.rest.get().is_some()
     }
 
-    /// Fetches the rest of the page, if it is not there yet.
+    /// Starts downloading the editing code, unless it is already loaded.
     pub(crate) fn fetch_rest(&self) {
         if !self.has_rest() {
             self.inner.wish.emit(Wish::Change);
         }
     }
 
-    /// The view of the stage that was asked for; `None`: that of the story.
+    /// Returns the selected diagram view, or `None` to let the story choose.
     pub(crate) fn view(&self) -> Option<View> {
         self.inner.view.get()
     }
@@ -369,78 +373,80 @@ impl Host {
         self.refresh();
     }
 
-    /// The menu beside something in the picture. Empty until the rest of the page is there, like `goal` and
-    /// `tools`.
+    /// Renders the context menu for an element of the diagram. Like the other `render_` methods, it renders nothing
+    /// until the editing code is loaded.
     pub(crate) fn answer(&self, place: &Place) -> Html {
         self.inner.rest.get().map(|rest| (rest.answer)(self, place)).unwrap_or_default()
     }
 
-    /// The Sequence view.
     pub(crate) fn sequence(&self, props: SequenceProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.sequence)(props)).unwrap_or_default()
     }
 
-    /// The interventions on a timeline.
+    /// Renders the markers of manual actions on a timeline.
     pub(crate) fn pins(&self, props: PinsProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.pins)(props)).unwrap_or_default()
     }
 
-    /// The requests, leaders and outages on a timeline.
+    /// Renders the requests, leaders and outages on a timeline.
     pub(crate) fn outcomes(&self, props: OutcomesProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.outcomes)(props)).unwrap_or_default()
     }
 
-    /// The table that compares the run with its original, and the list of the edits.
+    /// Renders the table that compares the run with its original, and the list of edits.
     pub(crate) fn changes(&self, panel: &PanelProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.changes)(panel)).unwrap_or_default()
     }
 
-    /// What a presenter has below the caption of a live run.
+    /// Renders the presenter's controls below the caption of a live run.
     pub(crate) fn presenter(&self, panel: &PanelProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.presenter)(panel)).unwrap_or_default()
     }
 
-    /// The sentence below the headline of a comparison.
+    /// Returns the sentence that explains why the edited run differs from the original.
     pub(crate) fn reason(&self, lang: Lang) -> String {
         self.inner.rest.get().map(|rest| (rest.reason)(self, lang)).unwrap_or_default()
     }
 
-    /// The strip below a timeline, if there is a parameter to show.
+    /// Renders the outcome bar below a timeline, if there is a parameter to show.
     pub(crate) fn strip(&self, props: StripProps) -> Option<Html> {
         (self.inner.rest.get()?.strip)(props)
     }
 
-    /// The node that can fork the log alone, if it lies. Protocols with liars come with the rest of the page.
+    /// Returns a node that could fork the log on its own if it were Byzantine. This needs the editing code, which
+    /// is loaded with the Byzantine protocols.
     pub(crate) fn lone_forker(&self, scenario: &Scenario) -> Option<NodeId> {
         (self.inner.rest.get()?.lone_forker)(scenario)
     }
 
-    /// The sentence below the picture of the details, which come with the rest of the page.
+    /// Returns the caption below the diagram in the Details view. This needs the editing code, which is loaded with
+    /// that view.
     pub(crate) fn caption(&self, frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Caption {
         self.inner.rest.get().map(|rest| (rest.caption)(frame, run, told, lang)).unwrap_or_default()
     }
 
-    /// The setting that decides the run, if votes alone do not.
+    /// Renders the protocol setting that determines the run's outcome, or returns `None` if the nodes' voting
+    /// weights alone determine it.
     pub(crate) fn deciding(&self, panel: &PanelProps) -> Option<Html> {
         (self.inner.rest.get()?.deciding)(panel)
     }
 
-    /// The reader's goal; in the workbench with its sentence.
+    /// Renders the current goal. The Details view also shows the goal's caption.
     pub(crate) fn goal(&self, panel: &PanelProps, is_bench: bool) -> Html {
         self.inner.rest.get().map(|rest| (rest.goal)(panel, is_bench)).unwrap_or_default()
     }
 
-    /// The reader's earlier answer to the present question.
+    /// Renders the user's earlier answer to the current question.
     pub(crate) fn earlier_answer(&self, panel: &PanelProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.earlier_answer)(panel)).unwrap_or_default()
     }
 
-    /// The tools for changing what the goal allows.
+    /// Renders the controls for the scenario fields that the current lesson goal lets the user change.
     pub(crate) fn tools(&self, panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
         self.inner.rest.get().map(|rest| (rest.tools)(panel, on_mode)).unwrap_or_default()
     }
 
-    /// Takes the functions of the rest of the page, and carries out the changes that waited for it.
+    /// Registers the entry points of the editing code, and applies the edits that were waiting for it.
     pub(crate) fn take_rest(&self, rest: &'static Rest) {
         self.inner.rest.set(Some(rest));
         self.refresh();
@@ -449,41 +455,41 @@ impl Host {
         self.inner.swiped.take().into_iter().for_each(|parting| self.part(parting));
     }
 
-    /// Drops the waiting changes after the rest of the page could not be fetched. The person has been told.
+    /// Discards the deferred edits after the editing code failed to download. The user has already been notified.
     pub(super) fn forget_changes(&self) {
         self.inner.later.take();
         self.inner.swiped.take();
     }
 
-    /// The language of the page.
+    /// Returns the interface language.
     pub(crate) fn lang(&self) -> Lang {
         self.inner.lang.get()
     }
 
-    /// The chosen colours.
+    /// Returns the selected colour theme.
     pub(crate) fn theme(&self) -> Theme {
         self.inner.theme.get()
     }
 
-    /// A number that changes whenever the colours do, by choice or with the system.
+    /// Returns a number that changes whenever the user or the operating system changes the theme.
     pub(crate) fn colours(&self) -> u32 {
         self.inner.colours.get()
     }
 
-    /// Whether the page is embedded in another one; it then does not touch storage or address.
+    /// Returns whether the page is embedded in another page. An embed does not modify browser storage or the URL.
     pub(crate) fn is_embedded(&self) -> bool {
         self.inner.embedded
     }
 
-    /// A new number for a gesture. Edits with the same number are undone together.
+    /// Allocates a gesture ID. Edits with the same ID are undone together.
     pub(crate) fn gesture(&self) -> u32 {
         let next = self.inner.next.get();
         self.inner.next.set(next.wrapping_add(1));
         next
     }
 
-    /// Calls a painter in every frame with changes, until the guard is dropped. The first call comes in the
-    /// next frame.
+    /// Registers a callback for every frame that needs repainting, starting with the next frame. Dropping the guard
+    /// unregisters it.
     #[must_use]
     pub(crate) fn on_paint(&self, painter: Painter) -> PaintGuard {
         let id = self.gesture();
@@ -492,13 +498,13 @@ impl Host {
         PaintGuard { host: Rc::downgrade(&self.inner), id }
     }
 
-    /// Calls all painters in the next frame, because the size or the colours have changed.
+    /// Schedules all paint callbacks for the next frame, for example after a resize or a theme change.
     pub(crate) fn repaint(&self) {
         self.inner.repaint.set(true);
         self.inner.wish.emit(Wish::Frame);
     }
 
-    /// Updates all panels and painters in the next frame.
+    /// Updates all panels and canvases in the next frame.
     pub(crate) fn refresh(&self) {
         self.inner.stale.set(true);
         self.repaint();
@@ -509,47 +515,47 @@ impl Host {
         self.inner.wish.emit(Wish::Toast(message.into()));
     }
 
-    /// Shows why something could not be done; the message stays until it is closed.
+    /// Shows an error message, which stays until the user closes it.
     pub(crate) fn complain(&self, message: impl Into<AttrValue>) {
         self.inner.wish.emit(Wish::Complaint(message.into(), None));
     }
 
-    /// Says that a download has failed, with a button that calls `retry`.
+    /// Reports a failed download, with a button that calls `retry`.
     pub(crate) fn offer_retry(&self, message: &'static str, retry: Callback<()>) {
         self.inner.wish.emit(Wish::Complaint(message.into(), Some(retry)));
     }
 
-    /// Shows a dialog. Asking for the editor of the lesson while it is in sight closes it.
+    /// Shows a dialog. Requesting the lesson editor while it is visible closes it.
     pub(crate) fn show(&self, shown: Shown) {
         self.inner.wish.emit(Wish::Show(shown));
     }
 
-    /// A click handler that shows a dialog.
+    /// Returns a click handler that shows a dialog.
     pub(crate) fn shows(&self, shown: Shown) -> Callback<MouseEvent> {
         self.inner.wish.reform(move |_| Wish::Show(shown))
     }
 
-    /// Shows a tab of the inspector.
     pub(crate) fn reveal(&self, tab: Tab) {
         self.inner.wish.emit(Wish::Reveal(tab));
     }
 
-    /// Searches for a failure, and opens it when it is found.
+    /// Searches for a counterexample, and opens it when it is found.
     pub(crate) fn show_failure(&self) {
         self.inner.wish.emit(Wish::Failure);
     }
 
-    /// Shows the stage of the workbench, with nothing over it.
+    /// Shows the diagram in the Details view, closing anything that covers it.
     pub(crate) fn show_stage(&self) {
         self.inner.wish.emit(Wish::Stage);
     }
 
-    /// Shows the editor of the lesson, at this step if given.
+    /// Shows the lesson editor, at this story step if given.
     pub(crate) fn write_lesson(&self, step: Option<usize>) {
         self.inner.wish.emit(Wish::Lesson(step));
     }
 
-    /// Opens a file of any kind or the files of one cluster, or says why not. Takes a `FileList` or an array.
+    /// Opens a file of any kind, or several files that describe one cluster, and shows an error if that fails.
+    /// Takes a `FileList` or an array.
     pub(crate) fn open_files(&self, files: &wasm_bindgen::JsValue) {
         // The list is copied, because it changes with the element or event that it belongs to.
         self.inner.wish.emit(Wish::Open(js_sys::Array::from(files)));
@@ -570,18 +576,18 @@ impl Host {
         self.act(Action::Read(Reader { lang: self.lang(), pace, answers }));
     }
 
-    /// Sets whether the reader can answer questions and try goals, which is so while the run is told.
+    /// Sets whether the run is narrated, which lets the user answer questions and attempt goals.
     pub(super) fn set_answers(&self, answers: bool) {
         self.inner.answers.set(answers);
         self.say_who_reads();
     }
 
-    /// Whether the run is told, and not shown in the workbench.
+    /// Returns whether the run is narrated rather than shown in the Details view.
     pub(crate) fn is_told(&self) -> bool {
         self.inner.answers.get()
     }
 
-    /// Multiplies the reading time by a factor.
+    /// Multiplies the time for which each caption is shown by `factor`.
     pub(crate) fn set_pace(&self, factor: f64) {
         let pace = (self.inner.pace.get() * factor).clamp(PACES.0, PACES.1);
         self.inner.pace.set(pace);
@@ -596,13 +602,13 @@ impl Host {
         self.recolour();
     }
 
-    /// Tells the pictures that the colours have changed.
+    /// Makes the canvases reread their colours and repaint.
     pub(super) fn recolour(&self) {
         self.inner.colours.set(self.gesture());
         self.refresh();
     }
 
-    /// Lets wall time pass, and returns what has changed.
+    /// Advances the session by `wall_ms` of wall-clock time, and returns what has changed.
     pub(super) fn tick(&self, wall_ms: f64, in_time: impl FnMut() -> bool) -> Changed {
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return Changed::default() };
         let changed = session.tick(wall_ms, in_time);
@@ -611,22 +617,22 @@ impl Host {
         changed
     }
 
-    /// Calls all painters, if anything that they show has changed.
+    /// Calls all paint callbacks if a repaint is needed.
     pub(super) fn paint(&self) {
         if self.inner.repaint.take() {
-            // A painter may add or remove another one.
+            // Clone the list, because a callback may register or unregister another one.
             let painters = self.inner.painters.borrow().clone();
             painters.iter().for_each(|(_, painter)| self.read(|session| painter(session)));
         }
     }
 
-    /// Whether something was done since the last call, so that the panels must be updated at once.
+    /// Returns whether the panels must be updated immediately, and clears that flag.
     pub(super) fn take_stale(&self) -> bool {
         self.inner.stale.take()
     }
 }
 
-/// Keeps a painter registered until it is dropped.
+/// Unregisters a paint callback when dropped.
 pub(crate) struct PaintGuard {
     host: Weak<Inner>,
     id: u32,

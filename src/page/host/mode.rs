@@ -8,19 +8,19 @@ use quorate::session::Session;
 /// How the page shows the open scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// The stage, a sentence, and a single button.
+    /// The diagram, a caption and a single button.
     Watch,
-    /// The same with the details open: everything that can be inspected and changed.
+    /// The Details view, which adds everything that can be inspected and changed.
     Workbench,
     /// Like `Watch`, but large enough for a lecture hall.
     Present,
 }
 
 impl Mode {
-    /// All modes, in the order of their keys: 1, 2, 3.
+    /// All modes, in the order of their keyboard shortcuts 1, 2 and 3.
     pub(crate) const ALL: [Self; 3] = [Self::Watch, Self::Workbench, Self::Present];
 
-    /// The name in the address.
+    /// Returns the name used in URLs.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Watch => "watch",
@@ -29,30 +29,30 @@ impl Mode {
         }
     }
 
-    /// The mode with this name.
     pub(crate) fn find(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|mode| mode.name() == name)
     }
 
-    /// The mode if the address does not name one: a story, a table, an exercise and a live run are told.
+    /// Returns the mode to use if the URL does not specify one. Stories, real clusters, exercises and live runs
+    /// open in `Watch`.
     pub(crate) fn usual(session: &Session) -> Self {
         let is_untold = session.origin().story.is_empty() && !has_table(session) && !session.is_live();
         if is_untold && !is_exercise(session.scenario()) { Self::Workbench } else { Self::Watch }
     }
 
-    /// The mode in which a link to this scenario opens, unless it names one.
+    /// Returns the mode in which a link to this scenario opens, unless the link specifies one.
     pub(crate) fn of_link(scenario: &Scenario) -> Self {
         let is_told = !scenario.story.is_empty() || scenario.cluster.is_some() || is_exercise(scenario);
         if is_told { Self::Watch } else { Self::Workbench }
     }
 
-    /// The mode that an address names: `#scenario=raft/leader-crash&open=present`.
+    /// Parses the mode from a URL fragment such as `#scenario=raft/leader-crash&open=present`.
     pub(crate) fn asked(fragment: &str) -> Option<Self> {
         Self::find(field(fragment, "open")?)
     }
 }
 
-/// What is known of the course once a script can be run.
+/// Functions of the programming course, which are loaded together with script support.
 pub(crate) struct Course {
     is_exercise: fn(&Scenario) -> bool,
     is_failure: fn(&Scenario) -> bool,
@@ -67,25 +67,26 @@ impl Functions for Course {
     };
 }
 
-/// Filled with the first script.
+/// The programming course's functions, which are registered when the first script is loaded.
 pub(crate) static COURSE: Late<Course> = Late::empty();
 
-/// Whether a scenario has code for an exercise of the course, and tells no story.
+/// Returns whether a scenario contains code for a programming exercise and has no story.
 pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     COURSE.filled().is_some_and(|course| (course.is_exercise)(scenario))
 }
 
-/// Whether a scenario is the run in which a script has failed its test.
+/// Returns whether a scenario is the run in which a script failed its test.
 pub(crate) fn is_failure(scenario: &Scenario) -> bool {
     COURSE.filled().is_some_and(|course| (course.is_failure)(scenario))
 }
 
-/// Whether the open run is a model of a real cluster, whose table stands beside it.
+/// Returns whether the open run models a real cluster, whose fault-tolerance table is shown beside it.
 pub(crate) fn has_table(session: &Session) -> bool {
     session.scenario().cluster.is_some()
 }
 
-/// The value of a field in the fragment of an address, without the punctuation of a sentence around the link.
+/// Returns the value of a field in a URL fragment. Trailing punctuation is removed, because links are often pasted
+/// into sentences.
 pub(crate) fn field<'a>(fragment: &'a str, name: &str) -> Option<&'a str> {
     let mut fields = fragment.trim_start_matches('#').split('&').filter_map(|field| field.split_once('='));
     let (_, value) = fields.find(|(known, _)| *known == name)?;

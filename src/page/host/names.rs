@@ -1,4 +1,5 @@
-//! The names of the nodes on show. Sentences are made with `S1`, `S2`…, and get these names on their way into the page.
+//! Display names for the nodes of the current run. Generated text uses `S1`, `S2` and so on, which are replaced
+//! with these names when it is rendered.
 
 use super::Host;
 use crate::words;
@@ -8,10 +9,10 @@ use quorate::model::{Lang, Names, NodeId, NodeSet, Setting, SettingKind, Setting
 use quorate::sim::FaultType;
 use std::rc::Rc;
 
-/// The most nodes that are named.
+/// The maximum number of nodes in a list before it is truncated.
 const NAMED_MAX: usize = 12;
 
-/// The names, and what they were made from.
+/// The display names, and the layout and language that they were computed from.
 #[derive(Default)]
 pub(super) struct Naming {
     source: Option<(Rc<Layout>, Lang)>,
@@ -19,7 +20,7 @@ pub(super) struct Naming {
 }
 
 impl Host {
-    /// Takes the names from the layout of the run on show.
+    /// Updates the display names if the layout or the language has changed.
     pub(super) fn take_names(&self, layout: &Rc<Layout>) {
         let (lang, mut naming) = (self.lang(), self.inner.naming.borrow_mut());
         if !naming.source.as_ref().is_some_and(|source| Rc::ptr_eq(&source.0, layout) && source.1 == lang) {
@@ -27,17 +28,17 @@ impl Host {
         }
     }
 
-    /// The name of a node.
+    /// Returns a node's display name.
     pub(crate) fn name(&self, node: NodeId) -> String {
         self.inner.naming.borrow().names.of(node)
     }
 
-    /// Whether the weights on show are the numbers that the nodes start with, and no votes.
+    /// Returns whether the weights represent the nodes' initial values rather than their votes.
     pub(crate) fn has_numbers(&self) -> bool {
         self.inner.naming.borrow().source.as_ref().is_some_and(|(layout, _)| layout.has_numbers)
     }
 
-    /// The names of the control for a node's weight, and of its two steps.
+    /// Returns the labels of a node's weight control and of its decrement and increment buttons.
     pub(crate) fn weight_names(&self, node: NodeId, lang: Lang) -> [String; 3] {
         let texts = match self.has_numbers() {
             true => [words::NUMBER_OF, words::NUMBER_LESS, words::NUMBER_MORE],
@@ -46,17 +47,17 @@ impl Host {
         texts.map(|text| words::say(text, lang, &[("node", &self.name(node))]))
     }
 
-    /// Whether the run on show models a real system, whose settings are known by their ids.
+    /// Returns whether settings are shown by ID rather than by name. This is so for models of real systems, whose
+    /// users know the IDs.
     fn has_real_settings(&self) -> bool {
         self.inner.naming.borrow().source.as_ref().is_some_and(|(layout, _)| layout.promotes)
     }
 
-    /// The name of a setting.
+    /// Returns a setting's display name.
     pub(crate) fn setting_name(&self, setting: &Setting, lang: Lang) -> &'static str {
         if self.has_real_settings() { setting.id } else { setting.name.get(lang) }
     }
 
-    /// The value of a setting in words.
     pub(crate) fn setting_value(&self, setting: &Setting, value: SettingValue, lang: Lang) -> String {
         match value {
             SettingValue::Span(span) => words::span(span.0),
@@ -80,43 +81,44 @@ impl Host {
         }
     }
 
-    /// The name of a value.
+    /// Returns the display name of a value that clients read or write.
     pub(crate) fn value_name(&self, value: quorate::model::Value) -> String {
         self.inner.naming.borrow().names.value(value)
     }
 
-    /// An author's text as it is shown. A text that already has its names stays the same.
+    /// Applies the display names to text written by a scenario's author. Applying them twice has no further effect.
     pub(crate) fn authored(&self, text: &str) -> String {
         self.inner.naming.borrow().names.authored(text)
     }
 
-    /// Marks an author's text on its way to [`Self::named`].
+    /// Marks text as written by the author, before it is passed to [`Self::apply_names`].
     pub(crate) fn quoted(&self, text: &str) -> String {
         self.inner.naming.borrow().names.quoted(text)
     }
 
-    /// A generated text about the run on show, with the scenario's names. A text must pass through this only once.
+    /// Replaces the default names in generated text with the scenario's display names. Call this only once for each
+    /// text.
     pub(crate) fn named(&self, text: &str) -> String {
         self.inner.naming.borrow().names.apply(text)
     }
 
-    /// The name of a fault, with the names of its nodes. It says if the fault has a manner.
+    /// Applies the display names to a fault's label, and appends its variant, such as a power failure, if it has one.
     pub(crate) fn fault_name(&self, name: &str, kind: &FaultType, lang: Lang) -> String {
         let note = manner_text(kind).map(|text| format!(" ({})", text.get(lang)));
         self.named(name) + &note.unwrap_or_default()
     }
 
-    /// A list of nodes: `S3, S4, S5` or `S3、S4、S5`. Long lists are cut.
+    /// Formats nodes as `S3, S4, S5` or `S3、S4、S5`. Long lists are truncated.
     pub(crate) fn listed(&self, nodes: NodeSet, lang: Lang) -> String {
         self.joined(nodes, lang.marks().list)
     }
 
-    /// A sum of nodes: `S1 + S2`. Long ones are cut.
+    /// Formats nodes as `S1 + S2`. Long sums are truncated.
     pub(crate) fn added(&self, nodes: NodeSet) -> String {
         self.joined(nodes, " + ")
     }
 
-    /// A set of nodes: `{S1, S2}`. Long ones are cut.
+    /// Formats nodes as `{S1, S2}`. Large sets are truncated.
     pub(crate) fn braced(&self, nodes: NodeSet) -> String {
         format!("{{{}}}", self.joined(nodes, ", "))
     }

@@ -1,4 +1,4 @@
-//! The state that lasts as long as the page. An embedded page has a new host for each run; all have the same `Page`.
+//! State that lasts as long as the page. An embed creates a new `Host` for each run, and all of them share one `Page`.
 
 use super::Theme;
 use super::asked::Asked;
@@ -7,15 +7,16 @@ use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// Clones are cheap and refer to the same state; two pages are equal if they do.
+/// A handle to the page's state. Cloning is cheap, and two handles are equal if they refer to the same state.
 #[derive(Clone, Default)]
 pub(crate) struct Page(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
-    /// Colours and language that the surrounding page has set by a message.
+    /// The theme and language that the embedding page has set by posting a message.
     look: Cell<(Option<Theme>, Option<Lang>)>,
-    /// Not fields, which would name the types of higher floors, and pull their code into the first download.
+    /// The modules' page-wide state, with one value per type. The values are type-erased because named fields would
+    /// depend on higher layers and pull their code into the initial download.
     states: RefCell<Vec<Rc<dyn Any>>>,
 }
 
@@ -26,19 +27,19 @@ impl PartialEq for Page {
 }
 
 impl Page {
-    /// The options in the address, with later changes by the surrounding page.
+    /// Returns the URL options, with any overrides from the embedding page.
     pub(crate) fn asked(&self) -> Asked {
         let (asked, (theme, lang)) = (Asked::read(), self.0.look.get());
         Asked { theme: theme.or(asked.theme), lang: lang.or(asked.lang), ..asked }
     }
 
-    /// Overrides the colours or the language of the address, also for later runs.
+    /// Overrides the theme or the language given in the URL, for this run and later ones.
     pub(crate) fn set_look(&self, theme: Option<Theme>, lang: Option<Lang>) {
         let before = self.0.look.get();
         self.0.look.set((theme.or(before.0), lang.or(before.1)));
     }
 
-    /// The page's one value of a type, which is made on first use. Each user declares a type of its own.
+    /// Returns the page's single value of type `T`, creating it on first use. Each module declares its own type.
     pub(crate) fn state<T: Default + 'static>(&self) -> Rc<T> {
         let known = self.0.states.borrow().iter().find_map(|state| Rc::clone(state).downcast().ok());
         known.unwrap_or_else(|| {

@@ -1,4 +1,4 @@
-//! The properties that components of several folders take.
+//! Component props that several modules share.
 
 use super::Host;
 use quorate::model::Lang;
@@ -13,7 +13,7 @@ pub(crate) struct PanelProps {
     pub(crate) host: Host,
     /// Changes whenever the panel may have to be drawn again.
     pub(crate) version: u32,
-    /// The language.
+    /// The interface language.
     pub(crate) lang: Lang,
 }
 

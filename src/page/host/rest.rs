@@ -1,4 +1,4 @@
-//! The functions of the rest of the page that the first picture calls, and their arguments.
+//! The interface through which the initial download calls the lazily loaded editing code.
 
 use super::mode::Mode;
 use super::{Host, PanelProps};
@@ -12,90 +12,89 @@ use quorate::view::{Caption, Told};
 use std::rc::Rc;
 use yew::{Callback, Html, Properties};
 
-/// Functions of the rest of the page that the first part calls.
+/// The entry points of the lazily loaded editing code.
 pub(crate) struct Rest {
-    /// Carries out an intent that changes the scenario, or says why it is refused.
+    /// Performs an intent that changes the scenario, or shows why it was rejected.
     pub(crate) change: fn(&Host, &mut Session, Intent),
-    /// Splits or heals the network.
+    /// Partitions or heals the network, or moves a node to another site.
     pub(crate) part: fn(&Host, Parting),
-    /// Draws the menu beside something in the picture.
+    /// Renders the context menu for an element of the diagram.
     pub(crate) answer: fn(&Host, &Place) -> Html,
-    /// Draws the Sequence view.
     pub(crate) sequence: fn(SequenceProps) -> Html,
-    /// Draws the interventions on a timeline.
+    /// Renders the markers of manual actions on a timeline.
     pub(crate) pins: fn(PinsProps) -> Html,
     /// Draws the requests, leaders and outages on a timeline.
     pub(crate) outcomes: fn(OutcomesProps) -> Html,
-    /// Draws the table that compares the run with its original, and the list of the edits.
+    /// Renders the table that compares the run with its original, and the list of edits.
     pub(crate) changes: fn(&PanelProps) -> Html,
-    /// Draws what a presenter has below the caption of a live run.
+    /// Renders the presenter's controls below the caption of a live run.
     pub(crate) presenter: fn(&PanelProps) -> Html,
-    /// The sentence below the headline of that table.
+    /// Explains why the edited run differs from the original.
     pub(crate) reason: fn(&Host, Lang) -> String,
-    /// Draws the strip below a timeline.
+    /// Renders the outcome bar below a timeline.
     pub(crate) strip: fn(StripProps) -> Option<Html>,
-    /// The node that can fork the log alone, if it lies.
+    /// Returns a node that could fork the log on its own if it were Byzantine.
     pub(crate) lone_forker: fn(&Scenario) -> Option<NodeId>,
-    /// Says what happens at a moment of a run.
+    /// Describes what happens at one moment of a run.
     pub(crate) caption: fn(&Frame, &dyn Cluster, Told, Lang) -> Caption,
-    /// Draws the setting that decides the run, if votes alone do not.
+    /// Renders the protocol setting that determines the run's outcome, or returns `None` if the nodes' voting
+    /// weights alone determine it.
     pub(crate) deciding: fn(&PanelProps) -> Option<Html>,
-    /// Draws the reader's goal; in the workbench with its sentence.
+    /// Renders the current goal. The flag is set in the Details view, which also shows the goal's caption.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
-    /// Draws the reader's earlier answer to the present question.
+    /// Renders the user's earlier answer to the current question.
     pub(crate) earlier_answer: fn(&PanelProps) -> Html,
-    /// Draws the tools for changing what the goal allows.
+    /// Renders the controls for the scenario fields that the current lesson goal lets the user change.
     pub(crate) tools: fn(&PanelProps, &Callback<Mode>) -> Html,
-    /// Lists in words what the goal allows to be changed.
+    /// Lists, as text, the scenario fields that the current lesson goal lets the user change.
     pub(crate) fields: fn(&Host, Lang) -> String,
 }
 
-/// A change of the network's sides, or of the sites.
+/// A gesture in the diagram that changes the network partition or the sites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Parting {
-    /// These nodes are split from the others.
+    /// Partitions these nodes from the others.
     Split(NodeSet),
-    /// All nodes reach each other again.
+    /// Reconnects all nodes.
     Heal,
-    /// A node was dragged onto a site or a node, or into the open.
+    /// A node was dragged onto a site, another node or an empty area.
     Drop(NodeId, Option<Target>),
 }
 
-/// The subject and the position of a menu in the picture.
+/// The target and position of a context menu in the diagram.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Place {
     pub(crate) about: Target,
-    /// The lab.
+    /// Which of two side-by-side runs the menu belongs to.
     pub(crate) side: Side,
-    /// The area of the subject: left, top, width and height.
+    /// The target's bounding box: left, top, width and height.
     pub(crate) area: [f64; 4],
-    /// The size of the picture.
     pub(crate) size: (f64, f64),
-    /// The sides of the partition on show.
+    /// The groups of the current network partition.
     pub(crate) sides: Vec<NodeSet>,
-    /// Whether a story is told; the reason is then folded.
+    /// Whether the run is narrated, in which case the menu's explanation is collapsed.
     pub(crate) told: bool,
-    /// Whether it was opened by keyboard; then the first button gets the focus.
+    /// Whether the menu was opened with the keyboard, in which case its first button gets the focus.
     pub(crate) by_key: bool,
     pub(crate) close: Callback<()>,
-    /// Opens another menu in its place.
+    /// Replaces this menu with the menu for another target.
     pub(crate) turn: Callback<Target>,
 }
 
-/// The properties of the Sequence view.
+/// The props of the Sequence view.
 #[derive(Clone, Properties)]
 pub(crate) struct SequenceProps {
     pub(crate) host: Host,
     pub(crate) lang: Lang,
-    /// The lab.
+    /// Which of two side-by-side runs to show.
     pub(crate) side: Side,
-    /// Whether a story is told.
+    /// Whether the run is narrated.
     pub(crate) told: bool,
-    /// Whether it shows only the present exchange, in rows, as a file does.
+    /// Whether to show only the current message exchange, wrapped onto rows as in an exported image.
     pub(crate) wraps: bool,
-    /// The size of the picture.
+    /// The diagram's width and height.
     pub(crate) size: (f64, f64),
-    /// Returns the moment on show, as the stage looks at it.
+    /// Returns the inputs for drawing the diagram at the playhead.
     pub(crate) sight: Rc<dyn Fn(&Session) -> Sight<'_>>,
 }
 
@@ -106,32 +105,33 @@ impl SequenceProps {
 }
 
 impl PartialEq for SequenceProps {
-    /// The sight may change while the function stays the same, so the view is rendered whenever its stage is.
+    /// Always returns `false`, because the result of `sight` can change while the closure stays the same. The view
+    /// therefore renders whenever its parent does.
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// The properties of the interventions on a timeline.
+/// The props of the manual action markers on a timeline.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PinsProps {
     pub(crate) panel: PanelProps,
     pub(crate) lanes: Lanes,
-    /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
-    /// lanes of their nodes.
+    /// The y coordinate of a single timeline row that shows labelled markers for the user's manual actions. If
+    /// `None`, each marker is drawn on its node's lane.
     pub(crate) line: Option<f64>,
 }
 
-/// The properties of the outcomes on a timeline.
+/// The props of the timeline rows that show requests, leaders and outages.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct OutcomesProps {
     pub(crate) panel: PanelProps,
     pub(crate) lanes: Lanes,
-    /// The height of all their rows, in px.
+    /// The total height of the rows, in px.
     pub(crate) height: f64,
 }
 
-/// The properties of the strip below a timeline.
+/// The props of the outcome bar below a timeline.
 #[derive(Clone, PartialEq)]
 pub(crate) struct StripProps {
     pub(crate) panel: PanelProps,

@@ -1,4 +1,4 @@
-//! The sentence of the story, kept so that opening the details does not change it.
+//! Saves the story's current caption, so that it stays the same when the Details view is opened.
 
 use super::Host;
 use quorate::model::{Lang, Time};
@@ -7,7 +7,7 @@ use quorate::session::Session;
 use quorate::view::Caption;
 use std::rc::Rc;
 
-/// A sentence, with the run, the moment and the language of which it is true.
+/// A caption, with the scenario, playhead position and language for which it is valid.
 pub(super) struct Said {
     caption: Caption,
     scenario: Rc<Scenario>,
@@ -15,12 +15,12 @@ pub(super) struct Said {
 }
 
 impl Host {
-    /// The sentence below the picture of the details.
+    /// Returns the caption below the diagram in the Details view.
     pub(crate) fn caption_on_stage(&self) -> &std::cell::RefCell<String> {
         &self.inner.caption_on_stage
     }
 
-    /// Keeps the sentence about the moment on show, or forgets the last one.
+    /// Saves the caption for the current playhead position, or clears it if `caption` is `None`.
     pub(crate) fn keep_sentence(&self, session: &Session, caption: Option<Caption>) {
         let of = (session.frame().at, session.frame().event, self.lang());
         self.inner.said.replace(caption.map(|caption| Said {
@@ -30,7 +30,7 @@ impl Host {
         }));
     }
 
-    /// That sentence, until another moment or run has been on show.
+    /// Returns the saved caption. It is discarded once the playhead, the scenario or the language has changed.
     pub(crate) fn kept_sentence(&self, session: &Session) -> Option<Caption> {
         let (mut said, now) =
             (self.inner.said.borrow_mut(), (session.frame().at, session.frame().event, self.lang()));

@@ -1,5 +1,4 @@
-//! The background searches: at most one of each kind, with its latest state. They continue while their dialog
-//! is closed.
+//! Manages the background searches, at most one of each kind. A search continues while its dialog is closed.
 
 use crate::platform::dom;
 use crate::platform::worker::{Heard, Job};
@@ -9,14 +8,14 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
-/// The kinds of searches.
+/// A kind of background search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// Find a schedule that breaks the open scenario.
+    /// Find a schedule in which the open scenario violates a property.
     Find,
     /// Explore all states of a system.
     Explore,
-    /// Check a history.
+    /// Check a history for linearizability.
     Check,
     /// Compare several protocols under the same conditions.
     Compare,
@@ -25,51 +24,49 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// All kinds, in the order in which they are offered.
+    /// All kinds, in display order.
     pub(crate) const ALL: [Self; 5] = [Self::Find, Self::Explore, Self::Check, Self::Compare, Self::Sweep];
 }
 
-/// The state of a search.
+/// Whether a search is still running, or how it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stands {
-    /// It is running.
     Going,
-    /// It has finished.
+    /// The search ran to completion.
     Done,
-    /// It was stopped by a person.
+    /// The user stopped the search.
     Cancelled,
-    /// Its worker did not start, or crashed.
+    /// The search's web worker failed to start or crashed.
     Failed,
 }
 
 /// A search with its latest state.
 #[derive(Clone)]
 pub(crate) struct Search {
-    /// The order that it carries out.
+    /// The request that was sent to the worker.
     pub(crate) order: Rc<Order>,
-    /// Its subject, in words.
+    /// The display name of the scenario, model or file that is being searched.
     pub(crate) subject: Rc<Words>,
-    /// The latest report.
+    /// The latest progress report or result from the search's worker.
     pub(crate) report: Option<Rc<Report>>,
-    /// The downtimes that a comparison has found so far.
+    /// For a protocol comparison, the downtime of each protocol measured so far.
     pub(crate) downtimes: Rc<[quorate::compare::Downtime]>,
-    /// Its state.
     pub(crate) stands: Stands,
-    /// Wall time from its start to the latest report, in ms.
+    /// The wall-clock time from the start of the search to the latest report, in ms.
     pub(crate) elapsed_ms: f64,
-    /// The worker's time when its count last grew, in ms, for computing a rate.
+    /// The worker's elapsed time when its progress count last increased, in ms. It is used to compute a rate.
     pub(crate) counted_ms: f64,
     started: f64,
 }
 
-/// All searches. Clones are cheap and refer to the same state; two are equal if they do.
+/// A handle to all background searches. Cloning is cheap, and two handles are equal if they refer to the same state.
 #[derive(Clone, Default)]
 pub(crate) struct Searches(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
     slots: [Slot; 5],
-    /// Whether the failure that is being searched for opens by itself.
+    /// Whether a counterexample opens automatically when it is found.
     opens_failure: Cell<bool>,
     watchers: RefCell<Vec<(u32, Callback<()>)>>,
     next: Cell<u32>,
@@ -79,7 +76,7 @@ struct Inner {
 struct Slot {
     search: RefCell<Option<Search>>,
     job: RefCell<Option<Job>>,
-    /// Whether a person has seen the result.
+    /// Whether the user has seen the result.
     seen: Cell<bool>,
 }
 
@@ -99,7 +96,7 @@ impl Searches {
         self.start_with(kind, order, None, subject);
     }
 
-    /// Starts to check the history in a file. Only the worker reads it, as it may be large.
+    /// Starts checking the history in a file. Only the worker reads the file, because it may be large.
     pub(crate) fn check(
         &self,
         file: &web_sys::File,
@@ -139,7 +136,7 @@ impl Searches {
         self.tell();
     }
 
-    /// Stops a search; its latest report stays.
+    /// Stops a search, keeping its latest report.
     pub(crate) fn cancel(&self, kind: Kind) {
         self.end(kind, Stands::Cancelled);
         self.slot(kind).seen.set(true);
@@ -182,7 +179,7 @@ impl Searches {
         watchers.iter().for_each(|watcher| watcher.emit(()));
     }
 
-    /// Whether the failure that is being searched for opens by itself.
+    /// Returns whether a counterexample opens automatically when it is found.
     pub(crate) fn opens_failure(&self) -> bool {
         self.0.opens_failure.get()
     }
@@ -191,12 +188,12 @@ impl Searches {
         self.0.opens_failure.set(opens);
     }
 
-    /// The latest state of a search.
+    /// Returns the latest state of the search of this kind.
     pub(crate) fn look(&self, kind: Kind) -> Option<Search> {
         self.slot(kind).search.borrow().clone()
     }
 
-    /// Marks the result of a search as seen.
+    /// Marks a search's result as seen, unless the search is still running.
     pub(crate) fn see(&self, kind: Kind) {
         let slot = self.slot(kind);
         let over = slot.search.borrow().as_ref().is_some_and(|search| search.stands != Stands::Going);
@@ -205,7 +202,7 @@ impl Searches {
         }
     }
 
-    /// The first search that is running, or has a result that nobody has seen.
+    /// Returns the first search that is running or has an unseen result.
     pub(crate) fn notable(&self) -> Option<(Kind, Search)> {
         let unseen = |kind: &Kind| !self.slot(*kind).seen.get();
         Kind::ALL.into_iter().filter(unseen).find_map(|kind| Some((kind, self.look(kind)?)))
@@ -219,7 +216,7 @@ impl Searches {
     }
 }
 
-/// The number that a search counts.
+/// Returns a report's measure of progress, such as the number of schedules tried.
 fn counted(report: &Report) -> u64 {
     match report {
         Report::Find(find) => find.tried,
@@ -247,7 +244,7 @@ impl Drop for Watching {
     }
 }
 
-/// Renders a component again whenever a search has news.
+/// Re-renders the component whenever a search changes.
 #[hook]
 pub(crate) fn use_searches(searches: &Searches) {
     let update = use_force_update();

@@ -1,5 +1,5 @@
-//! The dialogs, by name. Each has an arm in `dialog` of `shell/app/rest.rs`, and a line in `shell/tools.rs` if the
-//! list of the tools offers it.
+//! Identifies the dialogs. Each needs a match arm in `shell/app/rest.rs`, and an entry in `shell/tools.rs` if it
+//! appears in the tools menu.
 
 use super::searches::Kind;
 
@@ -8,27 +8,27 @@ use super::searches::Kind;
 pub(crate) enum Shown {
     /// The catalogue of protocols and scenarios.
     Gallery,
-    /// The editor of the lesson; it stands beside the stage, not over it.
+    /// The lesson editor, which appears beside the diagram rather than over it.
     Lesson,
-    /// The link of the scenario, and files.
+    /// The scenario's share link, and file import and export.
     Share,
     /// The code for embedding the run in another page.
     Embed,
-    /// The table of a real cluster; it stands beside the stage, not over it.
+    /// A real cluster's fault-tolerance table, which appears beside the diagram rather than over it.
     Survive,
-    /// A dialog for a class.
+    /// One of the classroom dialogs.
     Class(Step),
-    /// The list of keys.
+    /// The list of keyboard shortcuts.
     Keys,
     /// A search that runs in the background.
     Search(Kind),
 }
 
-/// The dialogs of a class.
+/// The dialogs for assigning, submitting and grading a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     HandOut,
-    /// Asks for the student's name, if the handout has none yet.
+    /// The student's submission dialog. It first asks for their name if the handout has none.
     HandIn,
     Grades,
 }

@@ -1,4 +1,4 @@
-//! Does long work in slices, between frames.
+//! Runs long computations in short time slices between frames.
 
 use super::{ByAddress, Host};
 use crate::platform::dom;
@@ -10,24 +10,24 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// Time for the work between two frames, in ms.
+/// How long a background computation may run before it yields to the browser, in ms.
 const SLICE_MS: f64 = 4.0;
 
-/// A piece of work. Each call does a little of it, and the last one returns the result.
+/// An incremental computation. Each call does a little work, and the last call returns the result.
 pub(crate) type Work<T> = Box<dyn FnMut(&Session) -> Option<T>>;
 
-/// The digest of the run on show; `None` while a run is being computed.
+/// Returns the trace digest of the displayed run, or `None` while a run is being computed.
 fn complete(session: &Session) -> Option<u64> {
     session.computing().is_none().then(|| session.run().trace().digest())
 }
 
-/// A key that changes when a run is replaced or grows, and when all runs are computed.
+/// Returns a cache key that changes when a run is replaced or grows, and when all runs have been computed.
 pub(crate) fn run_key(session: &Session, run: &dyn Cluster) -> (usize, u64, bool) {
-    // Two runs with the same trace may differ in their plans, so the address counts, too.
+    // Two runs with the same trace may have different plans, so the key includes the run's memory address.
     (std::ptr::from_ref(run).addr(), run.trace().digest(), session.computing().is_none())
 }
 
-/// Calls `step` until it returns a result, and lets the page go on after each slice of time.
+/// Calls `step` until it returns a result, yielding to the browser after each time slice.
 pub(crate) async fn in_slices<T>(mut step: impl FnMut() -> Option<T>) -> T {
     loop {
         let start = dom::now_ms();
@@ -40,8 +40,8 @@ pub(crate) async fn in_slices<T>(mut step: impl FnMut() -> Option<T>) -> T {
     }
 }
 
-/// The time at which a claim next comes true in a lab. The search starts again if the run changes meanwhile, and
-/// gives `None` if the scenario does.
+/// Finds the time at which the condition `claim` next becomes true in a displayed run. The search restarts if the
+/// run changes. Returns `None` if the scenario changes, and `Some(None)` if there is no such time.
 pub(crate) async fn next_true(host: &Host, claim: Claim, lab: fn(&Session) -> &Lab) -> Option<Option<Time>> {
     let (scenario, mut search) = (host.read(|session| Rc::clone(lab(session).scenario())), None);
     let mut step = |session: &Session| {
@@ -57,8 +57,8 @@ pub(crate) async fn next_true(host: &Host, claim: Claim, lab: fn(&Session) -> &L
     in_slices(|| host.read(&mut step)).await
 }
 
-/// The result of the work for the present run and `key`; `None` until there is one. `begin` is called once the run is
-/// complete, and returns `None` if there is nothing to do.
+/// Runs a task in time slices and returns its result for the current run and `key`, or `None` until it is ready.
+/// `begin` creates the task once the run is complete, and returns `None` if there is nothing to do.
 #[hook]
 pub(crate) fn use_sliced<K, T, B>(host: &Host, key: K, begin: B) -> Option<Rc<T>>
 where
@@ -66,7 +66,7 @@ where
     T: 'static,
     B: FnOnce(&Session) -> Option<Work<T>> + 'static,
 {
-    // While a live run grows, the last result stays until the next one is there.
+    // While a live run grows, the previous result is kept until the next one is ready.
     let growing = host.read(|session| {
         let is_growing = session.is_live() && session.playback().playing;
         is_growing.then(|| ByAddress(Rc::clone(session.focused().scenario())))
@@ -81,7 +81,8 @@ where
             spawn_local(async move {
                 let mut step = |session: &Session| match wanted.strong_count() {
                     0 => Some(None),
-                    // The run may be replaced before the next rendering stops the work, and may even come back.
+                    // Wait, because the run can be replaced, and even restored, before the next render cancels the
+                    // task.
                     _ if complete(session) != key.0 => None,
                     _ => work(session).map(Some),
                 };

@@ -1,4 +1,4 @@
-//! Stores settings and the open scenario in the browser. Access may be denied; then nothing is stored.
+//! Stores settings and the open scenario in the browser. If access to storage is denied, nothing is stored.
 
 use super::mode::Mode;
 use super::{Theme, asked};
@@ -28,7 +28,7 @@ const STARTER: &str = "quorate.starter.";
 const EARLIER: &str = "quorate.earlier.";
 const PASSED: &str = "quorate.passed.";
 
-/// An embedded page stores nothing.
+/// Returns `localStorage`, or `None` if it is unavailable or the page is embedded.
 fn store() -> Option<web_sys::Storage> {
     if asked::is_embedded() {
         return None;
@@ -42,23 +42,23 @@ fn get(key: &str) -> Option<String> {
 
 fn set(key: &str, value: &str) {
     if let Some(store) = store() {
-        // The storage may be full or forbidden, which is ignored.
+        // Ignore errors, because the storage may be full or disabled.
         let _ = store.set_item(key, value);
     }
 }
 
 /// A scenario from an earlier visit.
 pub(crate) struct Kept {
-    /// The scenario and the moment on show, or why they can no longer be read.
+    /// The scenario and the playhead time, or an error if the stored link can no longer be parsed.
     pub(crate) found: Result<(Scenario, Option<Time>), Refusal>,
-    /// The link to the original if the scenario was changed; empty otherwise.
+    /// The link to the original scenario, or an empty string if the scenario was not edited.
     pub(crate) made_from: String,
-    /// The link to the scenario, which also names the reader's goal.
+    /// The link to the scenario, including the goal that the user was attempting.
     pub(crate) link: String,
 }
 
-/// The scenario that was changed last, or else the one open last, in any tab. It is used if the address is
-/// empty; otherwise each tab restores its own from the address.
+/// Loads the most recently edited scenario from any tab, or else the most recently opened one. It is used only if
+/// the URL specifies no scenario.
 pub(crate) fn session() -> Option<Kept> {
     let link = get(SESSION)?;
     let found = from_link_with_any_state(&link).transpose()?;
@@ -81,7 +81,7 @@ pub(crate) fn keep_session(link: &str, original: &str) {
     set(ORIGINAL, original);
 }
 
-/// Whether the stored scenario was changed.
+/// Returns whether the stored scenario was edited.
 pub(crate) fn has_changes() -> bool {
     get(ORIGINAL).is_some_and(|original| !original.is_empty())
 }
@@ -94,52 +94,50 @@ pub(crate) fn forget_session() {
     }
 }
 
-/// The language that was chosen last, or that of the browser.
+/// Returns the most recently selected language, or else the browser's language.
 pub(crate) fn lang() -> Lang {
     let chosen = get(LANG);
     let browser = || dom::window().and_then(|window| window.navigator().language());
     Lang::of(&chosen.or_else(browser).unwrap_or_default()).unwrap_or_default()
 }
 
-/// Stores the language.
 pub(crate) fn keep_lang(lang: Lang) {
     set(LANG, lang.tag());
 }
 
-/// The reader's reading time, relative to the usual.
+/// Returns the user's multiplier for the time that a caption is shown.
 pub(crate) fn pace() -> f64 {
     get(PACE).map(|pace| js_sys::parse_float(&pace)).filter(|pace| (0.25..=4.0).contains(pace)).unwrap_or(1.0)
 }
 
-/// Stores the reading time.
 pub(crate) fn keep_pace(pace: f64) {
     set(PACE, &pace.to_string());
 }
 
-/// The goals that were reached in this browser, one per line: `raft/leader-crash 1` is the second goal.
+/// Returns the goals reached in this browser, one per line. For example, `raft/leader-crash 1` is that scenario's
+/// second goal.
 fn goals() -> String {
     get(GOALS).unwrap_or_default()
 }
 
-/// The number of goals of a scenario that were reached.
+/// Returns how many of a scenario's goals have been reached.
 pub(crate) fn goals_reached(id: &str) -> usize {
     goals().lines().filter(|line| line.split_once(' ').is_some_and(|(known, _)| known == id)).count()
 }
 
-/// Whether a goal was reached.
 pub(crate) fn has_goal(id: &str, goal: usize) -> bool {
     let line = format!("{id} {goal}");
     goals().lines().any(|known| known == line)
 }
 
-/// Stores that a goal was reached.
 pub(crate) fn keep_goal(id: &str, goal: usize) {
     if !has_goal(id, goal) {
         set(GOALS, &format!("{}{id} {goal}\n", goals()));
     }
 }
 
-/// The index of the last answer to the question with this key, outside handouts.
+/// Returns the index of the user's last answer to the question with this key. Answers in handouts are stored
+/// separately.
 pub(crate) fn answer(question: u64) -> Option<usize> {
     get(&format!("{ANSWER}{question}"))?.parse().ok()
 }
@@ -167,7 +165,7 @@ pub(crate) fn request_persistence() {
     }
 }
 
-/// Whether the browser accepts a value as large as a short draft.
+/// Returns whether the storage has room for a short code draft.
 pub(crate) fn has_room() -> bool {
     store().is_some_and(|store| {
         store.set_item(PROBE, &" ".repeat(4_096)).and_then(|()| store.remove_item(PROBE)).is_ok()
@@ -178,12 +176,12 @@ fn tab_store() -> Option<web_sys::Storage> {
     dom::window().filter(|_| !asked::is_embedded())?.session_storage().ok().flatten()
 }
 
-/// The student who is working in this tab.
+/// Returns the name of the student who is working in this tab.
 pub(super) fn tab_student() -> Option<String> {
     tab_store()?.get_item(STUDENT).ok().flatten()
 }
 
-/// Stores that student's name, which is empty if nobody is working.
+/// Stores the name of the student who is working in this tab. An empty name means that nobody is.
 pub(super) fn keep_tab_student(name: &str) {
     if let Some(store) = tab_store() {
         // A failed write must not leave the previous name.
@@ -195,23 +193,23 @@ pub(super) fn keep_tab_student(name: &str) {
     }
 }
 
-/// The student who signed a handout last in an earlier release, which shared drafts between students.
+/// Returns the last student name stored by an earlier release, in which all students shared the same drafts.
 pub(crate) fn legacy_student() -> Option<String> {
     Some(get(STUDENT)?.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
-/// A name with the capitalisation in which it was entered in this browser before, if it was.
+/// Looks up a student's name, ignoring case, and returns it as it was previously entered in this browser.
 pub(crate) fn known_student(name: &str) -> Option<String> {
     let name = name.to_lowercase();
     get(&format!("{SIGNED}{name}")).or_else(|| legacy_student().filter(|known| known.to_lowercase() == name))
 }
 
-/// The work on the copy of a handout that has this key.
+/// Returns a student's saved work on the handout with this key.
 pub(crate) fn work(key: &str) -> Option<String> {
     get(&format!("{WORK}{key}"))
 }
 
-/// Stores that work, and returns whether the browser has accepted it.
+/// Stores a student's work on a handout, and returns whether that succeeded.
 pub(crate) fn keep_work(key: &str, work: &str) -> bool {
     let is_stored = store().is_some_and(|store| store.set_item(&format!("{WORK}{key}"), work).is_ok());
     if is_stored {
@@ -220,31 +218,33 @@ pub(crate) fn keep_work(key: &str, work: &str) -> bool {
     is_stored
 }
 
-/// The student's code for an exercise.
+/// Returns the student's saved code for an exercise.
 pub(crate) fn draft(exercise: &str) -> Option<String> {
     get(&format!("{DRAFT}{exercise}"))
 }
 
-/// Stores that code.
+/// Stores the student's code for an exercise.
 pub(crate) fn keep_draft(exercise: &str, source: &str) {
     set(&format!("{DRAFT}{exercise}"), source);
 }
 
-/// The keys of all drafts, in no particular order.
+/// Returns the exercise keys of all saved code drafts, in no particular order.
 pub(crate) fn draft_keys() -> Vec<String> {
     let Some(store) = store() else { return Vec::new() };
     let key = |index| Some(store.key(index).ok()??.strip_prefix(DRAFT)?.to_owned());
     (0..store.length().unwrap_or(0)).filter_map(key).collect()
 }
 
-/// Copies the draft that an earlier release shared between students, once. Later practice does not change the copy.
+/// Takes a one-time snapshot of the draft that an earlier release shared between students. Later edits do not
+/// change the snapshot.
 pub(crate) fn freeze_shared_draft(exercise: &str) {
     if legacy_student().is_some() && shared_draft(exercise).is_none() {
         set(&format!("{SHARED}{exercise}"), &draft(exercise).unwrap_or_default());
     }
 }
 
-/// That copy, which is empty if there was no draft.
+/// Returns the snapshot of the exercise code that an earlier release shared between students. It is empty if there
+/// was no such draft.
 pub(crate) fn shared_draft(exercise: &str) -> Option<String> {
     get(&format!("{SHARED}{exercise}"))
 }
@@ -254,48 +254,43 @@ pub(crate) fn starter(key: &str) -> Option<String> {
     get(&format!("{STARTER}{key}"))
 }
 
-/// Stores that code.
 pub(crate) fn keep_starter(key: &str, source: &str) {
     set(&format!("{STARTER}{key}"), source);
 }
 
-/// The drafts of an exercise that other code has replaced, as JSON.
+/// Returns an exercise's overwritten drafts, as JSON.
 pub(crate) fn earlier_drafts(exercise: &str) -> Option<String> {
     get(&format!("{EARLIER}{exercise}"))
 }
 
-/// Stores those drafts.
 pub(crate) fn keep_earlier_drafts(exercise: &str, json: &str) {
     set(&format!("{EARLIER}{exercise}"), json);
 }
 
-/// The student's code that has passed the test of an exercise last. Earlier releases stored `true`, for the draft.
+/// Returns the student's most recent code that passed an exercise's test. Earlier releases stored `true` to mean
+/// that the draft passed.
 pub(crate) fn passed(exercise: &str) -> Option<String> {
     let code = get(&format!("{PASSED}{exercise}"))?;
     if code == "true" { draft(exercise) } else { Some(code) }
 }
 
-/// Stores that code.
 pub(crate) fn keep_passed(exercise: &str, source: &str) {
     set(&format!("{PASSED}{exercise}"), source);
 }
 
-/// The mode that was used last.
+/// Returns the most recently used page mode.
 pub(crate) fn mode() -> Option<Mode> {
     Mode::find(&get(MODE)?)
 }
 
-/// Stores the mode.
 pub(crate) fn keep_mode(name: &str) {
     set(MODE, name);
 }
 
-/// The colours that were chosen last.
 pub(crate) fn theme() -> Theme {
     get(THEME).as_deref().and_then(theme_of).unwrap_or_default()
 }
 
-/// The colours with this name.
 pub(crate) fn theme_of(name: &str) -> Option<Theme> {
     match name {
         "auto" => Some(Theme::Auto),
@@ -305,7 +300,7 @@ pub(crate) fn theme_of(name: &str) -> Option<Theme> {
     }
 }
 
-/// The name of the colours.
+/// Returns the theme's name as used in storage and URLs.
 pub(crate) const fn theme_name(theme: Theme) -> &'static str {
     match theme {
         Theme::Auto => "auto",
@@ -314,7 +309,6 @@ pub(crate) const fn theme_name(theme: Theme) -> &'static str {
     }
 }
 
-/// Stores the colours.
 pub(crate) fn keep_theme(theme: Theme) {
     set(THEME, theme_name(theme));
 }

@@ -7,7 +7,8 @@ use quorate::session::Answer;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-/// The names that were entered since the page was loaded, the current one last. They stand in for blocked storage.
+/// The student names entered since the page was loaded, with the current one last. This is the fallback if browser
+/// storage is blocked.
 #[derive(Default)]
 pub(crate) struct Students(RefCell<Vec<String>>);
 
@@ -37,7 +38,7 @@ impl Students {
     }
 }
 
-/// The student who has signed a scenario, if it is a signed handout.
+/// Returns the student's name on a handout, or `None` if the scenario is not a student's copy.
 pub(crate) fn owner(scenario: &Scenario) -> Option<&str> {
     Some(scenario.handout.as_ref()?.student.as_str()).filter(|name| !name.is_empty())
 }
@@ -47,18 +48,18 @@ pub(crate) fn is_working(host: &Host) -> bool {
     host.read(|session| host.state::<Students>().owns(session.opened()))
 }
 
-/// What counts for a question or a goal of a handout.
+/// The recorded result of a question or a goal in a handout.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Recorded {
     Answer(Answer),
     Reached,
 }
 
-/// A handout and the record of each step of its story, for the parts of the page that do not include `class`.
+/// A handout and the recorded result of each story step, for code that cannot depend on the `class` module.
 #[derive(Default)]
 struct Progress(RefCell<(Weak<Scenario>, Vec<Option<Recorded>>)>);
 
-/// Publishes the records of a handout's steps.
+/// Stores the results of a handout's story steps, and refreshes the page if they changed.
 pub(crate) fn set_progress(host: &Host, handout: &Rc<Scenario>, steps: Vec<Option<Recorded>>) {
     let (known, before) = host.state::<Progress>().0.replace((Rc::downgrade(handout), steps.clone()));
     if before != steps || known.as_ptr() != Rc::as_ptr(handout) {
@@ -66,7 +67,7 @@ pub(crate) fn set_progress(host: &Host, handout: &Rc<Scenario>, steps: Vec<Optio
     }
 }
 
-/// The current student's record for a step of the open handout.
+/// Returns the current student's result for a story step of the open handout.
 pub(crate) fn recorded(host: &Host, beat: usize) -> Option<Recorded> {
     let progress = host.state::<Progress>();
     let (handout, steps) = &*progress.0.borrow();

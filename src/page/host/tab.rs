@@ -1,4 +1,4 @@
-//! The tabs of the inspector, which other panels ask for too.
+//! The inspector's tabs. They are defined here because other panels can open them too.
 
 use crate::words;
 use quorate::model::Text;
@@ -7,10 +7,10 @@ use quorate::session::Selection;
 /// The tabs of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Tab {
-    /// The causes of the last step, and the properties in brief.
+    /// The causes of the last step, and a summary of the property checks.
     #[default]
     Why,
-    /// The logs, or what each node of a single-decree protocol holds.
+    /// The logs, or each node's state in a single-decree protocol.
     Logs,
     /// The selected node.
     Node,
@@ -18,16 +18,16 @@ pub(crate) enum Tab {
     Messages,
     /// The properties and their status.
     Checks,
-    /// The requests of the clients and their answers.
+    /// The clients' requests and replies.
     Clients,
-    /// Faults and interventions.
+    /// Faults and manual actions.
     Faults,
     /// The trace, one line per event.
     Trace,
 }
 
 impl Tab {
-    /// All tabs in their order.
+    /// All tabs, in display order.
     pub(crate) const ALL: [Self; 8] = [
         Self::Why,
         Self::Logs,
@@ -65,7 +65,7 @@ impl Tab {
         }
     }
 
-    /// The tab with details of a selection.
+    /// Returns the tab that shows the details of a selection.
     pub(crate) const fn of(selection: Selection) -> Option<Self> {
         match selection {
             Selection::Nothing => None,

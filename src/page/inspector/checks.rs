@@ -1,4 +1,4 @@
-//! The status of all properties at the moment on show.
+//! Shows the status of every property at the playhead.
 
 use super::Tab;
 use super::promises::Promises;
@@ -15,21 +15,22 @@ use quorate::verdict::Finding;
 use quorate::view::{Badge, Check, Face, behind, turning_point};
 use yew::prelude::*;
 
-/// The id of the card of the selected violation or missed deadline.
+/// The element ID of the card for the selected violation or missed deadline.
 const CHOSEN: &str = "chosen-check";
 
-/// A property with its status at the moment on show.
+/// A property and its status at the playhead.
 #[derive(Clone, PartialEq)]
 struct Seen {
     stands: Stands,
     check: Check,
-    /// The nodes that are left behind, if its missed deadline means no more than that.
+    /// The lagging nodes, if they are the only reason that the property missed its deadline.
     behind: Option<NodeSet>,
-    /// Whether it has missed its deadline, although the cluster is not stuck.
+    /// Whether the property missed its deadline although the cluster is not stuck.
     is_harmless: bool,
-    /// Whether it does not apply to the run.
+    /// Whether the property was skipped because it does not apply to the run.
     is_skipped: bool,
-    /// The event that decides it: its time, and the witness if there is one.
+    /// The time at which the property's result is determined, and the evidence if it is violated or misses its
+    /// deadline.
     turn: Option<(Time, Option<Witness>)>,
 }
 
@@ -61,7 +62,7 @@ fn seen(session: &Session) -> Vec<Seen> {
     run.standings().into_iter().map(of).collect()
 }
 
-/// The selection that shows the deciding event of a property.
+/// Returns the selection that highlights a property's violation or missed deadline.
 const fn selected_by(fate: Fate) -> Selection {
     match fate {
         Fate::Broken(place) => Selection::Violation(place),
@@ -75,14 +76,14 @@ fn jump(host: &Host, fate: Fate, at: Time) -> Callback<MouseEvent> {
     Callback::from(move |_| go_to(&host, fate, at))
 }
 
-/// Goes to the event that decides a property, and selects it.
+/// Moves the playhead to the event that decides a property, and selects it.
 fn go_to(host: &Host, fate: Fate, at: Time) {
     host.act(Action::Pause);
     host.act(Action::Seek(at));
     if let Fate::True { at: when, event, .. } = fate
         && when == at
     {
-        // Other events may happen at the same time, so this goes to the event itself.
+        // Other events may have the same timestamp, so seek to the exact trace record.
         let record = host.read(|session| {
             let trace = session.run().trace();
             trace.event(event).first().map(|_| trace.records_until(event - 1))
@@ -96,7 +97,7 @@ fn go_to(host: &Host, fate: Fate, at: Time) {
     }
 }
 
-/// The status of the run as a small button, which leads to the checks and to a violation.
+/// A small button that shows the run's verdict. Clicking it opens the Checks tab and jumps to the violation, if any.
 #[component]
 pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
@@ -140,7 +141,7 @@ pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
     }
 }
 
-/// The fate of a finding's property, if it has one, and the time at which the finding is decided.
+/// Returns the status of a finding's property, if it has one, and the time at which the finding is decided.
 fn decided_at(finding: Finding, run: &dyn Cluster) -> (Fate, Time) {
     let stands = run.standings().into_iter().find(|stands| Some(stands.word) == finding.property());
     let turn = stands.and_then(|stands| Some((stands.fate, turning_point(&stands, run)?.0)));
@@ -156,7 +157,7 @@ const fn mark(face: Face) -> Icon {
     }
 }
 
-/// The parts of the verdict that no property shows.
+/// Renders the run's problems that do not belong to any checked property, and a note on skipped checks.
 fn at_end(session: &Session, lang: Lang) -> Html {
     let (verdict, run) = (session.focused().verdict(), session.run());
     let of_end = verdict.findings.iter().filter(|finding| finding.property().is_none());
@@ -202,8 +203,7 @@ fn state(host: &Host, seen: &Seen, lang: Lang) -> String {
     say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default()), ("nodes", &nodes)])
 }
 
-/// A short list of properties for the space below the causes: those that must always hold, and those that did
-/// not come true in time.
+/// A compact property list for the Why tab. It shows the safety properties and any property that missed its deadline.
 #[component]
 pub(crate) fn Brief(props: &PanelProps) -> Html {
     let lang = props.lang;
@@ -337,7 +337,7 @@ fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
     }
 }
 
-/// Why the protocol does not promise a property; empty if it does.
+/// Explains why the protocol does not guarantee a property. Returns an empty string if it does.
 fn unpromised(props: &PanelProps, stands: &Stands) -> String {
     if stands.promised {
         return String::new();
@@ -371,7 +371,7 @@ fn unpromised(props: &PanelProps, stands: &Stands) -> String {
     })
 }
 
-/// A button that goes to the moment at which a property came true.
+/// Renders a button that jumps to the time at which a property became true.
 fn came(props: &PanelProps, seen: &Seen) -> Html {
     let Some((at, None)) = seen.turn else { return html! { <span /> } };
     let name = say(

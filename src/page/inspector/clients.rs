@@ -1,4 +1,4 @@
-//! The requests of the clients and the answers, as lanes and as a list.
+//! Shows the clients' requests and replies, as a chart with one lane per client and as a table.
 
 use super::known::use_known;
 use super::promises::Promises;
@@ -15,11 +15,9 @@ use quorate::view::{
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most operations that are listed; these are the latest.
+/// The maximum number of operations in the table. The most recent ones are shown.
 const LISTED: usize = 200;
-/// The distance between two rows, in px.
 const ROW: f64 = 22.0;
-/// The height of a bar, in px.
 const BAR: f64 = 16.0;
 /// The space above the first row, in px.
 const HEAD: f64 = 18.0;
@@ -33,7 +31,7 @@ struct Seen {
     median: Option<Span>,
     listed: Vec<Operation>,
     lanes: OperationLanes,
-    /// The status of the answers as a whole, and the reason if they contradict each other.
+    /// The status of the linearizability check, with an explanation if it failed or was inconclusive.
     verdict: Option<(Check, String)>,
 }
 
@@ -61,7 +59,7 @@ fn seen(host: &Host, session: &Session, known: &Known, zoom: f64, lang: Lang) ->
         (Check::of(stands, run, frame), why)
     });
     let all = &all[..all.partition_point(|operation| operation.called <= at)];
-    // A client that gives up has no answer.
+    // A request that the client gave up on does not count as answered.
     let told = all.iter().filter_map(|operation| answer(operation, at));
     let mut took: Vec<_> =
         told.filter(|(_, outcome)| *outcome != Outcome::Unknown).map(|(took, _)| took).collect();
@@ -73,7 +71,7 @@ fn seen(host: &Host, session: &Session, known: &Known, zoom: f64, lang: Lang) ->
     Seen { at, asked: all.len(), answered, median, listed, lanes, verdict }
 }
 
-/// The duration and the answer of an operation; `None` if it is not answered by then.
+/// Returns an operation's latency and outcome, or `None` if it has not returned by time `at`.
 fn answer(operation: &Operation, at: Time) -> Option<(Span, Outcome)> {
     let (returned, _, outcome) = operation.returned?;
     (returned <= at).then_some((returned - operation.called, outcome))
@@ -138,7 +136,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     }
 }
 
-/// Whether some order explains all answers, at the moment on show.
+/// Renders whether the history up to the playhead is linearizable.
 fn verdict(props: &PanelProps, seen: &Seen) -> Html {
     let lang = props.lang;
     let Some((check, why)) = &seen.verdict else {
@@ -166,7 +164,7 @@ fn verdict(props: &PanelProps, seen: &Seen) -> Html {
     }
 }
 
-/// The upper edge of a row.
+/// Returns the y coordinate of a row's top edge.
 fn top(lanes: &OperationLanes, row: u16) -> f64 {
     let above = lanes.lanes.iter().filter(|lane| lane.first <= row).count().saturating_sub(1);
     HEAD + f64::from(row) * ROW + above as f64 * GAP
@@ -180,8 +178,8 @@ fn px(length: f64) -> String {
     format!("{length:.1}")
 }
 
-/// The lanes. The keys of their bars are their places: under a high load each update has
-/// other requests, and changing the elements is much quicker than replacing them.
+/// Renders the client lanes. Bars are keyed by index because, under high load, each update shows different
+/// requests, and modifying elements is much faster than replacing them.
 fn lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
     let lang = props.lang;
     let rows: u16 = lanes.lanes.iter().map(|lane| lane.rows).sum();
@@ -224,7 +222,7 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBa
         OperationState::Done => "done",
         OperationState::Not => "not",
     };
-    // Bars are cut off shortly outside the window.
+    // Clip bars slightly outside the visible time range.
     let (from, until) = (bar.from.max(-0.5), bar.until.min(1.5));
     let width = (until - from).max(0.004);
     let class = classes!("op", state, bar.open.then_some("open"), bar.unordered.then_some("unordered"));
@@ -247,7 +245,7 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBa
     }
 }
 
-/// A diamond where an operation takes effect.
+/// Renders a diamond at the point where an operation takes effect.
 fn point(lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
     let shown = !matches!(bar.state, OperationState::Coming | OperationState::Waiting);
     let Some(at) = bar.point.filter(|at| shown && (0.0..=1.0).contains(at)) else {

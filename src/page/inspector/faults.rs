@@ -1,4 +1,4 @@
-//! Faults and interventions as forms: everything that can be dragged on the timeline can be typed here.
+//! Forms for editing faults and manual actions. Every value that can be dragged on the timeline can also be typed here.
 
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
@@ -64,7 +64,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             <h2>{ words::FAULTS_TITLE.get(lang) }</h2>
             <div class="buttons">
                 { for BREAKS.map(add) }
-                // Random faults lie in the future, which a live run does not have.
+                // Random faults are scheduled in the future, which a live run does not support.
                 if !host.read(quorate::session::Session::is_live) { { storm } }
             </div>
             if scenario.faults.is_empty() {
@@ -87,7 +87,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
     }
 }
 
-/// A lie, and when it is told.
+/// Renders a Byzantine node's falsified message or reply, with the time at which it is sent.
 fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
     let (text, told, is_known) = host.read(|session| {
         let run = session.run();
@@ -106,17 +106,18 @@ fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
 struct HandProps {
     host: Host,
     lang: Lang,
-    /// The address of the `Spec` whose words are used: all scripts have the same id.
+    /// The memory address of the protocol's `Spec`, so that the item is rendered again when the protocol changes.
+    /// The protocol ID would not be unique, because all scripts share one.
     spec: usize,
     place: usize,
     hand: Intervention,
-    /// When the message or node that it affects was there; `None` outside if that is unknown, inside if it affects
-    /// nothing.
+    /// The time at which the action finds its target message or node. It is `None` if that is not known yet, and
+    /// `Some(None)` if the action has no effect.
     #[prop_or_default]
     hit: Option<Option<Time>>,
 }
 
-/// An intervention.
+/// A list item for one manual action.
 #[component]
 fn Hand(props: &HandProps) -> Html {
     let HandProps { lang, place, hand, hit, .. } = *props;
@@ -128,7 +129,8 @@ fn Hand(props: &HandProps) -> Html {
     entry(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
 }
 
-/// An item of a list of interventions or lies. `hit` is the time at which its message is sent: see [`HandProps::hit`].
+/// Renders a list item with a remove button for a manual action or a Byzantine node's lie. `hit` is the time at
+/// which the affected message is sent. See [`ManualActionItemProps::hit`].
 fn entry(text: String, hit: Option<Option<Time>>, remove: Callback<MouseEvent>, lang: Lang) -> Html {
     let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
     let note = match hit {
@@ -227,7 +229,7 @@ fn form(props: &FaultCardProps) -> Html {
     }
 }
 
-/// The fields that depend on the kind of fault.
+/// Renders the form fields that depend on the kind of fault.
 fn target(props: &FaultCardProps) -> Html {
     let lang = props.lang;
     let kind = props.fault.kind.clone();

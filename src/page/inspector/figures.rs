@@ -1,4 +1,4 @@
-//! The figures that theory predicts, beside those measured in the run.
+//! Compares the values that theory predicts with the values measured in the run.
 
 use crate::host::{ByAddress, Host};
 use crate::words;
@@ -7,7 +7,8 @@ use quorate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The [`tables`] if they are shown. They are made again only for another run or moment.
+/// Returns the table of predicted and measured metrics (see [`render_tables`]) if `is_shown` is set. It is
+/// recomputed only when the run or the playhead changes.
 #[hook]
 pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, Html)> {
     let key = host.read(|session| {
@@ -20,8 +21,8 @@ pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, H
     })
 }
 
-/// The table for the upper and for the lower place in the panel; at least one is empty. If all figures have a
-/// prediction, they are the point of a run and stand higher.
+/// Renders the table of predicted and measured metrics. Returns the content for the top and the bottom of the
+/// panel, at least one of which is empty. The table goes at the top if every metric has a prediction.
 fn tables(host: &Host, session: &Session, lang: Lang) -> (Html, Html) {
     let (scenario, run) = (session.focused().scenario(), session.run());
     let nothing = || html! { <div hidden=true /> };
@@ -38,7 +39,7 @@ fn tables(host: &Host, session: &Session, lang: Lang) -> (Html, Html) {
     }
 }
 
-/// A table with a row for each figure.
+/// Renders a table with the predicted and the measured value of each metric.
 fn table(host: &Host, figures: &[Figure], lang: Lang) -> Html {
     let row = |(place, figure): (usize, &Figure)| {
         let (class, sign) = match figure.agrees {

@@ -1,4 +1,4 @@
-//! The state of the nodes apart from their logs: registers, versions, locks, transactions.
+//! Shows the state that nodes store outside their logs, such as registers, versions, locks and transactions.
 
 use crate::controls::{Axis, use_virtual_list};
 use crate::host::{Host, PanelProps};
@@ -7,18 +7,18 @@ use quorate::model::{CellState, Lang, NodeId};
 use quorate::view::{Held, HeldCell, HeldGroup, held};
 use yew::prelude::*;
 
-/// The most nodes that are shown side by side.
+/// The maximum number of nodes for which a table may have one row per node.
 const COLUMNS_MAX: usize = 11;
 
-/// With more nodes than this, neighbours that hold the same share a cell.
+/// With more nodes than this, adjacent nodes with identical state share a cell.
 const APART_MAX: usize = 25;
 
-/// The width of the table, in characters.
 const LETTERS: usize = 46;
-/// The most versions of an item that are shown for one node.
+/// The maximum number of versions of a stored item, such as a register, that are shown for one node.
 const SIBLINGS: usize = 8;
 
-/// A table for each kind of item; empty if the nodes hold nothing.
+/// Shows a table for each kind of state that nodes store outside their logs, such as registers or locks. Nothing is
+/// shown if there is none.
 #[component]
 pub(crate) fn HeldTable(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
@@ -38,12 +38,12 @@ struct TableProps {
     lang: Lang,
 }
 
-/// The items of one kind. They are rendered again only if they change.
+/// The table for one kind of stored item, such as registers or locks. It is re-rendered only if the items change.
 #[component]
 fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let nodes = group.rows.first().map_or(0, |row| row.nodes.len());
-    // A table of a few items has a line for each node; any other has one for each item.
+    // A table with few items has one row per node. Any other table has one row per item.
     let stands = nodes <= COLUMNS_MAX && group.stands(LETTERS);
     let list = use_virtual_list(Axis::Down, if stands { 0 } else { group.rows.len() }, nodes, None);
     let rows = if stands { &group.rows } else { &group.rows[list.shown.clone()] };
@@ -89,7 +89,7 @@ fn Table(props: &TableProps) -> Html {
         let names = rows.iter().map(|row| row.name.clone()).collect();
         let of =
             |place: usize| -> Vec<&Held> { rows.iter().filter_map(|row| row.nodes.get(place)).collect() };
-        // If at most half of the nodes hold anything, the others are left out.
+        // If at most half of the nodes store anything, the empty nodes are omitted.
         let holds = |place: usize| of(place).iter().any(|held| !held.cells.is_empty());
         let few = (0..nodes.len()).filter(|place| holds(*place)).count() * 2 <= nodes.len();
         let lines = nodes.iter().enumerate().filter(|(place, _)| !few || holds(*place));

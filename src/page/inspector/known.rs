@@ -1,4 +1,4 @@
-//! Searches for an order that explains the clients' answers, once per run and between frames.
+//! Searches for a linearization of the client history. The search runs once per run, in time slices between frames.
 
 use crate::host::Host;
 use crate::host::sliced::{Work, use_sliced};
@@ -7,7 +7,8 @@ use quorate::view::{Known, Ordering};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Calls and answers between two looks at the clock. A few can take long if many operations overlap.
+/// The number of calls and replies processed between checks of the time budget. It is small because each one can be
+/// slow if many operations overlap.
 const SLICE: usize = 10;
 
 fn begin(session: &Session) -> Option<Work<Known>> {
@@ -17,7 +18,7 @@ fn begin(session: &Session) -> Option<Work<Known>> {
     Some(Box::new(move |session| ordering.advance(session.run().history(), SLICE)))
 }
 
-/// The order for the present run; empty while it is being searched.
+/// Returns the linearization of the current run, which is empty while the search is in progress.
 #[hook]
 pub(crate) fn use_known(host: &Host) -> Rc<Known> {
     use_sliced(host, (), begin).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! A plot of the nodes' numbers over time.
+//! Plots each node's numeric value over time.
 
 use crate::host::sliced::{Work, use_sliced};
 use crate::host::{ByAddress, PanelProps};
@@ -9,20 +9,21 @@ use quorate::view::{HUES, LevelLine, Levels};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The colour of a node's line; colours repeat.
+/// Returns the colour index of a node's line. Colours repeat in large clusters.
 fn hue(node: NodeId) -> usize {
     node.index() % usize::from(HUES) + 1
 }
 
-/// The size of the plot in its own units.
+/// The plot's width and height, in SVG user units.
 const SIZE: (f64, f64) = (320.0, 150.0);
-/// The number of records that are read at once.
+/// The number of trace records that the plotting task reads between checks of its time budget.
 const SLICE: usize = 20_000;
 
-/// The lines, and the path of each.
+/// The nodes' numeric values over time, and the SVG path that plots each node's line.
 type Plot = (Levels, Vec<AttrValue>);
 
-/// Begins to plot a number of records of the run on show. A step reads a slice of them or makes one path.
+/// Returns a task that plots the first `records` trace records of the displayed run. Each step reads one batch of
+/// records or builds one path.
 fn plot(session: &Session, records: usize) -> Work<Plot> {
     let (mut levels, mut paths, mut read) = (Levels::new(session.run().rule().nodes()), Vec::new(), 0);
     Box::new(move |session| {
@@ -42,13 +43,14 @@ fn plot(session: &Session, records: usize) -> Work<Plot> {
     })
 }
 
-/// A line for each node with a number, and the values at the moment on show; empty if no node has one.
+/// Plots a line for each node that has a numeric value, and lists the values at the playhead. Nothing is shown if
+/// no node has a value.
 #[component]
 pub(crate) fn LevelPlot(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (end, now) = host.read(|session| (session.run().end(), session.frame().at));
-    // The beginning of a run is plotted at once. The rest follows when the run is complete.
+    // The start of the run is plotted immediately, and the rest when the run is complete.
     let run = host
         .read(|session| (ByAddress(Rc::clone(session.focused().scenario())), session.computing().is_none()));
     let (wide, high) = SIZE;
@@ -68,7 +70,7 @@ pub(crate) fn LevelPlot(props: &PanelProps) -> Html {
     }
     let number = |level: i64| {
         let mut text = String::new();
-        // Six decimals are enough to read.
+        // Truncate to six decimals for readability.
         shown(&mut text, Arg::Nano(level / 1_000 * 1_000), lang);
         text
     };

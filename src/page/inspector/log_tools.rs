@@ -1,5 +1,5 @@
-//! Searching and copying the logs. The browser can do both with the entries that are in the page; these tools reach
-//! all entries of a long log.
+//! Search and copy tools for the logs. The browser's own tools see only the rendered entries, whereas these cover
+//! the whole log.
 
 use crate::controls::input_value;
 use crate::host::Host;
@@ -9,12 +9,11 @@ use quorate::model::{Index, Lang, Op};
 use quorate::session::Session;
 use yew::prelude::*;
 
-/// The length of the longest log.
 pub(super) fn length(session: &Session) -> u32 {
     session.frame().nodes.iter().map(|node| node.last).max().unwrap_or(0)
 }
 
-/// A short text for an entry.
+/// Returns the short label for a log entry's cell.
 pub(super) fn cell_text(op: Op) -> String {
     match op {
         Op::Write { value, .. } => value.to_string(),
@@ -33,14 +32,14 @@ pub(super) fn cell_text(op: Op) -> String {
     }
 }
 
-/// The operation that each node has at an index.
+/// Returns the operation in each node's log at `index`.
 fn column(session: &Session, index: u32) -> impl Iterator<Item = Option<Op>> {
     let nodes = session.frame().nodes.iter();
     nodes.map(move |node| Some(session.run().inspect(node.id).held(Index(index))?.command.op))
 }
 
-/// The index that is typed, or else the next one after `after` whose entry reads so, or has the text in its operation.
-/// The search goes round.
+/// Finds a log index for a query. A valid index matches itself. Otherwise, returns the next entry after `after`
+/// whose label equals the query, or else whose operation contains it. The search wraps around.
 fn find(session: &Session, typed: &str, after: u32) -> Option<u32> {
     let (length, typed) = (length(session), typed.trim().to_lowercase());
     let first = |fits: &dyn Fn(Op) -> bool| {
@@ -54,7 +53,7 @@ fn find(session: &Session, typed: &str, after: u32) -> Option<u32> {
         .or_else(|| first(&|op| op.to_string().to_lowercase().contains(&typed)))
 }
 
-/// All logs as a table with tabs: a line for each index, a column for each node.
+/// Formats all logs as tab-separated text, with a row for each index and a column for each node.
 fn as_text(session: &Session) -> String {
     let names = session.frame().nodes.iter().map(|node| format!("\t{}", node.id));
     let mut text: String = names.collect();
@@ -72,7 +71,7 @@ fn as_text(session: &Session) -> String {
 pub(super) struct LogToolsProps {
     pub(super) host: Host,
     pub(super) lang: Lang,
-    /// The index that was found last.
+    /// The log index of the latest search result.
     pub(super) found: Option<u32>,
     pub(super) on_found: Callback<Option<u32>>,
     pub(super) is_hidden: bool,

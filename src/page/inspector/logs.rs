@@ -1,5 +1,5 @@
-//! The logs of all nodes side by side. Committed entries are solid, others dashed; the colour shows the
-//! epoch.
+//! Shows the logs of all nodes in one table. Committed entries are solid, uncommitted entries are dashed, and the
+//! colour indicates the term.
 
 use super::hue_class;
 use super::log_tools::{LogTools, cell_text, length};
@@ -18,18 +18,18 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The fewest columns: a short log leaves room for later entries.
+/// The minimum number of columns, so that a short log has room to grow.
 const COLUMNS_MIN: u32 = 6;
-/// The id of the head of the column that a search has found.
+/// The element ID of the column header that matches the search.
 const FOUND: &str = "log-found";
 
 #[derive(Clone, PartialEq)]
 struct Row {
     node: NodeId,
-    /// The nodes that keep the same log; empty if all nodes do.
+    /// The nodes that replicate the same log as this node. It is empty if all nodes do.
     group: NodeSet,
     leads: bool,
-    /// The last entry that was removed by compaction.
+    /// The index of the last entry removed by compaction.
     base: u32,
     cells: Vec<Option<Cell>>,
 }
@@ -49,7 +49,7 @@ struct Grid {
 }
 
 impl Grid {
-    /// All committed cells on show, by node and slot.
+    /// Returns the node and log index of every rendered cell that is committed.
     fn committed(&self) -> impl Iterator<Item = (NodeId, u32)> {
         let cells = |row: &Row| {
             let node = row.node;
@@ -64,19 +64,19 @@ impl Grid {
     }
 }
 
-/// The name of a cell in its `data-slot` attribute.
+/// Returns the `data-slot` attribute that identifies a log table cell by its node and log index.
 fn slot_name(node: NodeId, slot: u32) -> String {
     format!("{node}.{slot}")
 }
 
-/// The committed cell in which an event happened.
+/// Returns the node and log index of the committed log cell that a DOM event targets.
 fn slot_of(event: &web_sys::Event, cells: &[(NodeId, u32)]) -> Option<(NodeId, u32)> {
     let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
     let name = target.closest("[data-slot]").ok()??.get_attribute("data-slot")?;
     cells.iter().copied().find(|(node, slot)| slot_name(*node, *slot) == name)
 }
 
-/// Gives a cell the focus, if it is on show.
+/// Focuses a cell if it is rendered.
 fn focus_slot(event: &web_sys::Event, name: &str) {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let table = target.and_then(|target| target.closest("table").ok().flatten());
@@ -97,7 +97,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let found = use_state_eq(|| None::<u32>);
     let (scenario, forget) = (host.read(|session| Rc::clone(session.focused().scenario())), found.setter());
     use_effect_with(ByAddress(scenario), move |_| forget.set(None));
-    // The list scrolls near to a column; only the browser knows where it is exactly.
+    // The virtual list scrolls only approximately, so let the browser scroll to the exact column.
     use_effect_with(*found, |_| dom::scroll_into_sight(FOUND));
     let on_found = {
         let (list, found) = (list.clone(), found.setter());
@@ -106,7 +106,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
             index.into_iter().for_each(|index| list.show(index as usize - 1));
         })
     };
-    // The corner is part of the list, as Yew does not allow elements without a key beside it.
+    // The corner cell is part of the keyed list, because Yew does not allow keyed and unkeyed siblings.
     let corner = std::iter::once(html! { <td key="corner" class="corner" /> });
     let head = corner
         .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col" id={(*found == Some(index)).then_some(FOUND)}>{ index }</th> }));
@@ -192,13 +192,13 @@ struct LogProps {
     spec: ByName,
     row: Row,
     name: String,
-    /// The slot of the first cell.
+    /// The log index of the first cell.
     first: u32,
-    /// The slot that can be reached with Tab, if it is in this row.
+    /// The log index of the table's tab stop, if it is in this row.
     stop: Option<u32>,
 }
 
-/// The log of one node. It is rendered again only if it changes.
+/// The table row for one node's log. It is re-rendered only if it changes.
 #[component]
 fn Log(props: &LogProps) -> Html {
     let LogProps { host, lang, spec: ByName(spec), row, name, first, stop } = props;
@@ -213,7 +213,7 @@ fn Log(props: &LogProps) -> Html {
             let title = say(words::COMPACTED, lang, &[("node", &host.name(node)), ("index", &index.to_string())]);
             html! { <td key={index} class="cell gone" title={title.clone()}><span role="img" aria-label={title} /></td> }
         }
-        // An empty cell stays in its column while the others move on.
+        // Empty cells are keyed by column rather than by log index, so they stay in place when the others scroll.
         None => html! { <td key={-1 - i64::from(index - first)} class="cell none" /> },
         Some(cell) => {
             let is_stop = *stop == Some(index);
@@ -236,11 +236,11 @@ struct SlotProps {
     node: NodeId,
     index: u32,
     cell: Cell,
-    /// Whether it can be reached with Tab.
+    /// Whether this cell is the table's tab stop.
     is_stop: bool,
 }
 
-/// An entry of a log. It is rendered again only if it changes.
+/// The table cell for one log entry. It is re-rendered only if it changes.
 #[component]
 fn Slot(props: &SlotProps) -> Html {
     let &SlotProps { ref host, lang, spec: ByName(spec), node, index, ref cell, is_stop } = props;
@@ -252,7 +252,7 @@ fn Slot(props: &SlotProps) -> Html {
         cell.differs.then_some("differs"),
         cell.broken.then_some("broken"),
     );
-    // The name is an attribute, because hidden text in each cell takes longer to lay out than all the rest.
+    // Use `aria-label`, because laying out hidden text in every cell would take longer than the rest of the table.
     let (text, name) = (host.named(&cell_text(cell.entry.command.op)), title.clone());
     let stop = if is_stop { "0" } else { "-1" };
     html! {
@@ -266,7 +266,7 @@ fn Slot(props: &SlotProps) -> Html {
     }
 }
 
-/// The cells of some columns, which are counted from 0.
+/// Collects the cells for a zero-based range of columns.
 fn grid(session: &Session, columns: Range<usize>) -> Grid {
     let (run, frame) = (session.run(), session.frame());
     let (first, last) = (columns.start as u32 + 1, columns.end as u32);
@@ -296,7 +296,7 @@ fn grid(session: &Session, columns: Range<usize>) -> Grid {
             }
         })
         .collect();
-    // A new ballot may propose the same command again, so only commands are compared there.
+    // In ballot-based protocols, a new ballot may propose the same command again, so only the commands are compared.
     let ballots = run.spec().epoch.kind == ArgKind::Ballot;
     let what = |entry: Entry| Entry { term: if ballots { Term(0) } else { entry.term }, ..entry };
     // Logs are compared within their group. The members of a group are adjacent.
@@ -312,7 +312,7 @@ fn grid(session: &Session, columns: Range<usize>) -> Grid {
         if entries.all(|other| other == one) {
             continue;
         }
-        // Committed entries are taken as right, so that others are marked as differing.
+        // A committed entry is the reference, and entries that differ from it are marked as conflicting.
         let right = of().find(|cell| cell.committed).map(|cell| what(cell.entry));
         let rows = rows.iter_mut().filter(|row| row.group == group);
         for cell in rows.filter_map(|row| row.cells[column].as_mut()) {

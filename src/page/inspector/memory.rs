@@ -1,4 +1,4 @@
-//! The registers as shared memory, beside the replicas that implement them.
+//! Shows the registers as the shared memory that clients observe, next to the replicas that implement them.
 
 use super::known::use_known;
 use crate::host::PanelProps;
@@ -7,7 +7,7 @@ use quorate::check::linear::Model;
 use quorate::view::{Explained, MemoryCell, MemoryOp, memory_with};
 use yew::prelude::*;
 
-/// A cell for each register; empty if the protocol's clients do not use registers.
+/// Shows a cell for each register, or nothing if the protocol's clients do not use registers.
 #[component]
 pub(crate) fn Memory(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
@@ -19,7 +19,7 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
             Some(Model::Register | Model::CasRegister | Model::Kv)
         );
         let explained = Explained { order: &known.order, points: &known.points, stuck: known.stuck };
-        // Without a known order there is nothing to show.
+        // Without a linearization, there is nothing to show.
         if registers && !known.points.is_empty() {
             let run = session.run();
             memory_with(run.literals(), run.history().operations(), explained, session.frame().at, lang)

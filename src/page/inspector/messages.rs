@@ -1,4 +1,4 @@
-//! The messages in flight as a list, because a screen reader cannot read the canvas.
+//! Lists the messages in flight, because a screen reader cannot read the canvas.
 
 use super::hue_class;
 use crate::controls::{Axis, Toggle, use_virtual_list};
@@ -11,7 +11,6 @@ use quorate::sim::Flight;
 use quorate::view::names;
 use yew::prelude::*;
 
-/// The number of cells in the line of a message.
 const CELLS: usize = 5;
 
 #[component]
@@ -122,7 +121,7 @@ fn details(props: &PanelProps, spec: &Spec, flight: &Flight, at: Time) -> Html {
         ));
     }
     let end = if flight.lost.is_some() { words::LOST_AT } else { words::ARRIVES_AT };
-    // A message that is held without an end has no time of arrival.
+    // A message that is held indefinitely has no arrival time.
     if flight.arrives.0 <= DURATION_MAX.0 {
         fields.push((end.get(lang).to_owned(), words::moment(flight.arrives)));
     }

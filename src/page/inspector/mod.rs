@@ -1,4 +1,4 @@
-//! The inspector, at the right-hand side: details of the moment on show, and explanations.
+//! The inspector, the tabbed panel on the right that shows and explains the state at the playhead.
 
 mod checks;
 mod clients;
@@ -146,17 +146,16 @@ fn tab_content(tab: Tab, panel: PanelProps, has_logs: bool, tables: &(Html, Html
     }
 }
 
-/// Whether the protocol keeps logs.
 pub(crate) fn keeps_logs(session: &Session) -> bool {
     session.scenario().nodes().next().is_some_and(|node| session.run().log(node).is_some())
 }
 
-/// The class that colours something as its epoch.
+/// Returns the CSS class for the colour of a term or ballot.
 pub(crate) fn hue_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
     format!("hue-{}", quorate::view::hue(kind, epoch))
 }
 
-/// A button for an intact run, which starts a search for a failure.
+/// A button that opens the counterexample search. It is shown only if the run has no failure.
 #[component]
 fn TryToBreak(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);

@@ -1,4 +1,4 @@
-//! The selected node: its complete state, and what can be done to it.
+//! Shows the selected node's full state and the actions that are available for it.
 
 use super::hue_class;
 use crate::controls::Picker;
@@ -11,21 +11,21 @@ use quorate::sim::{Health, NodeFrame, Timer};
 use quorate::view::names;
 use yew::prelude::*;
 
-/// By how much a timer is postponed.
+/// The amount by which the postpone button delays a timer.
 const PUT_OFF: Span = Span::ms(100);
-/// The numbers of keys and values to choose from.
+/// The number of keys that the user can choose from when sending a client request manually.
 const KEYS: u8 = 10;
 const VALUES: u32 = 26;
 
 struct Seen {
     spec: &'static Spec,
-    /// Whether timeouts happen only when triggered by hand.
+    /// Whether timers fire only when triggered manually.
     by_hand: bool,
     /// Whether the node has messages in flight that would arrive even if it crashed.
     telling: bool,
     node: NodeFrame,
     fields: Vec<Field>,
-    /// The state of a script: each name, its value, and whether it is on disk.
+    /// A script's variables, each with its name, its value and whether it is on disk.
     variables: Vec<(String, String, bool)>,
 }
 
@@ -147,7 +147,7 @@ fn variable((name, value, is_durable): &(String, String, bool), lang: Lang) -> H
     }
 }
 
-/// The mark of what is on disk.
+/// Renders the icon that marks a value as stored on disk.
 fn durable(lang: Lang) -> Html {
     html! { <span class="durable" title={words::DURABLE_HELP.get(lang)}>{ icon(Icon::Disk) }<span class="unseen">{ words::DURABLE.get(lang) }</span></span> }
 }
@@ -175,7 +175,7 @@ fn actions(props: &PanelProps, seen: &Seen) -> Html {
         button(word(words::PAUSE), Edit::Pause(node), up),
         button(word(words::RESUME), Edit::Recover(node), health == Health::Paused),
     ];
-    // If timers only run out by hand, a button is needed for each, even for those that are usually hidden.
+    // If timers fire only manually, each one needs a button, including those that are usually hidden.
     let timers = seen.spec.timers.iter().enumerate().filter(|(_, timer)| timer.shown || seen.by_hand);
     for (code, timer) in timers {
         let label = [("timer", timer.label.get(lang))];
@@ -204,7 +204,7 @@ struct AskProps {
     lang: Lang,
 }
 
-/// Sends a request to the node: reads a key, or writes a chosen or new value.
+/// A form that sends a client request to the node. It reads a key, or writes a selected or new value.
 #[component]
 fn Ask(props: &AskProps) -> Html {
     let AskProps { host, node, up, lang } = props;

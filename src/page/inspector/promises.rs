@@ -1,5 +1,4 @@
-//! The promises kept to clients, whether or not the history is linearizable: the session guarantees, and how
-//! outdated their reads were.
+//! Shows which session guarantees held and how stale the reads were, whether or not the history is linearizable.
 
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::{Work, use_sliced};
@@ -12,29 +11,30 @@ use quorate::sim::Operation;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// Calls and answers between two looks at the clock.
+/// The number of calls and replies processed between checks of the time budget.
 const SLICE: usize = 200;
-/// The most stale reads that are listed; these are the latest.
+/// The maximum number of stale reads in the table. The most recent ones are shown.
 const LISTED: usize = 12;
 
-/// The time at which a read was answered.
+/// Returns the time at which a read received its reply.
 fn answered(session: &Session, read: u32) -> Option<Time> {
     let operation = session.run().history().operations().get(read as usize)?;
     operation.returned.map(|(at, _, _)| at)
 }
 
-/// The violated guarantees and the stale reads of a run, with their times.
+/// A run's session guarantee violations and the staleness of its reads, with their times.
 #[derive(Default, PartialEq)]
 struct Given {
     lapses: Vec<(Time, Lapse)>,
     reads: Vec<(Time, Staleness, Command)>,
-    /// The reason why the run cannot be judged, if there is one.
+    /// The reason why the run cannot be checked, if there is one.
     unjudged: Option<Text>,
-    /// The value whose writes and reads were not judged.
+    /// A value whose reads and writes were not checked, because it was written more than once.
     left_out: Option<Value>,
 }
 
-/// The values that a key may have been given twice. A read of one does not show which write it saw.
+/// Returns the values that may have been written to the same key twice. A read of such a value does not identify
+/// the write that it observed.
 fn repeated(operations: &[Operation]) -> BTreeSet<Value> {
     let is_void = |one: &Operation| matches!(one.returned, Some((_, _, Outcome::Refused | Outcome::Differs)));
     let ops = operations.iter().filter(|one| !is_void(one)).map(|one| one.command.op);
@@ -43,7 +43,7 @@ fn repeated(operations: &[Operation]) -> BTreeSet<Value> {
     writes.filter(|write| !written.insert(*write)).map(|(_, value)| value).collect()
 }
 
-/// An operation without what it says about a value.
+/// Turns an operation into a no-op if it writes or returns `value`.
 fn without(value: Value, mut operation: Operation) -> Operation {
     let (op, outcome) = (&mut operation.command.op, operation.returned.map(|(_, _, outcome)| outcome));
     if op.value() == Some(value) || outcome == Some(Outcome::Value(Some(value))) {
@@ -62,7 +62,7 @@ impl Given {
         }
         let all = session.run().history().operations();
         let repeated = if session.plays_recording() { repeated(all) } else { BTreeSet::new() };
-        // `quorate exec` repeats only 0, so the other values can be judged.
+        // `quorate exec` repeats only the value 0, so all other values can still be checked.
         let left_out = repeated.first().copied();
         if repeated.len() > 1 {
             return unjudged(words::recording::VALUES_REPEAT);
@@ -96,7 +96,7 @@ fn go(host: &Host, at: Time, lang: Lang, name: &str) -> Html {
     html! { <button class="btn small" type="button" title={label.clone()} aria-label={label} {onclick}>{ words::GO.get(lang) }</button> }
 }
 
-/// Each guarantee with whether it has been kept so far, and the stale reads.
+/// Shows whether each session guarantee has held up to the playhead, and lists the stale reads.
 #[component]
 pub(crate) fn Promises(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;

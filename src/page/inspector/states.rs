@@ -1,4 +1,4 @@
-//! The state of each node in a protocol without logs: promised, accepted, decided.
+//! Shows what each node has promised, accepted and decided, for protocols without a log.
 
 use super::hue_class;
 use crate::host::{Host, PanelProps};
@@ -22,13 +22,12 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (spec, rows) = host.read(|session| (session.run().spec(), rows(session, lang)));
-    // Registers have a table of their own, and their values are never final.
+    // Registers have their own table, and their values are never final.
     let registers = host.read(|session| {
         let model = session.focused().scenario().entry.model;
         matches!(model, Some(Model::Register | Model::CasRegister | Model::Kv))
     });
-    // If nodes hold other things, the column for decisions is left out; if they promise nothing, that for
-    // ballots.
+    // Omit an empty decision column if the nodes store other items, and the ballot column if they make no promises.
     let holds = host.read(|session| {
         let mut cells = Vec::new();
         session.scenario().nodes().any(|node| {
@@ -48,7 +47,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
         let select = Callback::from(move |_: MouseEvent| host.act(Action::Select(Selection::Node(node))));
         html! { <button type="button" class="plain" onclick={select}>{ name }</button> }
     };
-    // If only roles are left, a list is enough.
+    // If only the role column remains, a list is enough.
     if !(promises || accepts || decides) {
         let role = |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ host.named(row.role) }</li> };
         return html! { <ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul> };

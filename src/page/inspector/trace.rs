@@ -1,4 +1,4 @@
-//! The trace, one line per event. It follows the moment on show, and can be searched, and saved as a file.
+//! Shows the trace with one line per event. The list follows the playhead, and can be searched or saved as a file.
 
 use crate::controls::{Axis, Toggle, input_value, use_virtual_list};
 use crate::host::sliced::{Work, in_slices, next_true, run_key, use_sliced};
@@ -16,18 +16,18 @@ use std::ops::Range;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The number of records that are searched for words between two looks at the clock.
+/// The number of trace records searched between checks of the time budget.
 const SEARCHED: usize = 500;
 
-/// The records that are listed: all of an ordinary run, and as many of a large one, around the record `now`. Browsers
-/// cannot scroll through many more.
+/// Returns the range of records to list. This is the whole trace for an ordinary run, and a window around the
+/// record `now` for a large run, because browsers cannot scroll through much longer lists.
 fn listed(records: usize, now: usize) -> Range<usize> {
     const STEP: usize = TOLD_MAX / 2;
     let first = (now / STEP * STEP).saturating_sub(STEP / 2).min(records.saturating_sub(TOLD_MAX));
     first..records.min(first + TOLD_MAX)
 }
 
-/// The places of the listed records, or with `fold` of those that are not routine.
+/// Returns the indices of the listed records, omitting routine records if `hides_routine` is set.
 fn unfolded(session: &Session, listed: Range<usize>, fold: bool) -> Vec<usize> {
     let (trace, spec) = (session.run().trace(), session.run().spec());
     let is_news =
@@ -35,7 +35,7 @@ fn unfolded(session: &Session, listed: Range<usize>, fold: bool) -> Vec<usize> {
     listed.filter(|place| !fold || is_news(&trace.records()[*place])).collect()
 }
 
-/// Begins to search the listed records for words.
+/// Returns a task that finds the listed records that match a text query.
 fn search(mut listed: Range<usize>, sought: Sought) -> Work<Vec<usize>> {
     let mut found = Vec::new();
     Box::new(move |session| {
@@ -53,7 +53,7 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
     let lang = *lang;
     let (fold, typed) = (use_state(|| true), use_state(String::new));
     let sought = if is_claim(&typed) { None } else { Sought::read(&typed) };
-    // `now` is the first record that lies in the future.
+    // `now` is the index of the first record after the playhead.
     let (run, now, records) = host.read(|session| {
         let trace = session.run().trace();
         (run_key(session, session.run()), trace.records_until(session.frame().event), trace.records().len())
@@ -126,7 +126,8 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
     }
 }
 
-/// Whether a typed text is a claim and not words: `{"role": "leader"}`.
+/// Returns whether the search input is a JSON condition on the run, such as `{"role": "leader"}`, rather than a
+/// text query.
 fn is_claim(typed: &str) -> bool {
     typed.trim_start().starts_with('{')
 }
@@ -136,11 +137,12 @@ struct FinderProps {
     host: Host,
     lang: Lang,
     typed: UseStateHandle<String>,
-    /// Called when something else is sought, and when the playhead has gone to it.
+    /// Called when the query changes, and when the playhead has moved to a match.
     on_found: Callback<()>,
 }
 
-/// Goes to the next event with some words, or to the moment when a claim comes true.
+/// A search box that jumps to the next trace event matching a text query, or to the time when a JSON condition on
+/// the run becomes true.
 #[component]
 fn Finder(props: &FinderProps) -> Html {
     let FinderProps { host, lang, typed, on_found } = props.clone();
@@ -225,24 +227,25 @@ fn Finder(props: &FinderProps) -> Html {
     }
 }
 
-/// The most nodes among the examples.
+/// The maximum number of node names among the search suggestions.
 const NAMED_MAX: usize = 9;
 
-/// The moment at which a claim next comes true.
+/// Returns an action that seeks to the next time at which the JSON condition in `typed` becomes true, or an error
+/// message.
 async fn claimed(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
     let claim = host.read(|session| Claim::from_json(typed, session.focused().scenario()));
     let next = next_true(host, claim.map_err(|refusal| refusal.sentence(lang))?, Session::focused).await;
-    // Nothing is said about a scenario that is no longer open.
+    // Show no message if another scenario has been opened meanwhile.
     next.ok_or_else(String::new)?.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
 }
 
-/// The next event with some words, or the one before.
+/// Returns an action that seeks to the next or previous event matching a text query, or an error message.
 async fn words_found(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Action, String> {
     let nothing = || {
         say(if on { words::TRACE_NONE_LATER } else { words::TRACE_NONE_EARLIER }, lang, &[("words", typed)])
     };
     let sought = Sought::read(typed).ok_or_else(nothing)?;
-    // The records of the event on show are not sought again.
+    // Skip the records of the current event.
     let mut from = host.read(|session| {
         let (trace, event) = (session.run().trace(), session.frame().event);
         if on {
@@ -286,10 +289,10 @@ fn Save(props: &PanelProps) -> Html {
     html! { <p class="hint save-trace">{ words::SAVE_TRACE.get(lang) }{ for TraceFormat::ALL.map(button) }</p> }
 }
 
-/// The number of records that are written between two looks at the clock.
+/// The number of trace records exported between checks of the time budget.
 const WRITTEN: usize = 500;
 
-/// Writes the trace in slices, and saves it. If the run changes meanwhile, it begins again.
+/// Exports the trace in time slices and downloads it. The export restarts if the run changes meanwhile.
 async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
     let mut digest = None;
     let (mut export, pieces) = (Export::new(format, lang), js_sys::Array::new());
@@ -312,7 +315,8 @@ async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
     let _ = dom::save_pieces(&format!("quorate-trace.{ending}"), "text/plain", &pieces);
 }
 
-/// A line of the trace in which each twin is called after its node, and not by its own number.
+/// Rewrites a trace line so that each twin (a Byzantine node's second instance) is named after its original, as in
+/// `S1′`, instead of by its own ID.
 fn with_twins(line: &str, rule: &Rule) -> String {
     let named = |word: &str| {
         let node = rule.twins().find(|(_, twin)| twin.to_string() == word);

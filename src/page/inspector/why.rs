@@ -1,4 +1,4 @@
-//! The last step of the run and the chain of its causes, with their sections in the paper.
+//! Shows the run's latest step and the chain of its causes, with citations of the protocol's paper.
 
 use super::hue_class;
 use crate::host::{Host, PanelProps};
@@ -10,13 +10,13 @@ use quorate::tell::{Cause, causes};
 use quorate::view::of_record;
 use yew::prelude::*;
 
-/// The most steps that are shown.
+/// The maximum number of steps shown in the chain of causes.
 const SHOWN: usize = 6;
 
 struct Reason {
     record: usize,
     sentence: String,
-    /// The input of the step, and its section in the paper.
+    /// The input that triggered the step, and the relevant section of the paper.
     notes: String,
     at: Time,
     hue: String,
@@ -31,7 +31,7 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
         let shown = chain.iter().take(SHOWN).filter_map(|cause| reason(host, session, *cause, lang));
         (shown.collect::<Vec<_>>(), chain.len().saturating_sub(SHOWN))
     });
-    // The sentence below the picture is not repeated beside it.
+    // Do not repeat the caption that is already shown below the diagram.
     let item = |(place, reason): (usize, &Reason)| {
         let record = reason.record;
         let go = {

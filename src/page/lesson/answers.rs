@@ -11,18 +11,18 @@ use quorate::scenario::{ANSWERS_MAX, Question, SAY_MAX, Task, Words};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The fewest answers to a question.
+/// The minimum number of answer options for a question.
 const ANSWERS_LEAST: usize = 2;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct AnswersProps {
     pub(super) panel: PanelProps,
-    /// The index of its step.
+    /// The index of the question's story step.
     pub(super) place: usize,
     pub(super) question: Question,
 }
 
-/// The answers to a question, one per row. Exactly one is marked as right.
+/// Edits a question's answer options, one per row. Exactly one is marked as correct.
 #[component]
 pub(super) fn Answers(props: &AnswersProps) -> Html {
     let AnswersProps { panel: PanelProps { host, lang, .. }, place, question } = props;

@@ -1,4 +1,4 @@
-//! The claims about the run: shown beside the checks, edited in the lesson.
+//! Displays a scenario's claims (assertions about its run) in the Checks tab, and edits them in the lesson editor.
 
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Picker, input_value};
@@ -11,8 +11,8 @@ use quorate::session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The scenario with the focus, and the results of its claims, once these are known.
-/// The claims are checked again only if they or the run have changed.
+/// Returns the focused scenario and, once they are computed, the results of its claims (assertions about the run).
+/// They are rechecked only if the claims or the run change.
 #[hook]
 fn use_claims(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<Kept>>>) {
     let (scenario, run) =
@@ -28,7 +28,7 @@ fn use_claims(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<Kept>>>) {
     (ByAddress(scenario), kept)
 }
 
-/// A claim in words, with its result.
+/// Renders a claim's description and its result.
 fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, buttons: Html) -> Html {
     let (class, mark, state) = match kept {
         None => ("open", Icon::Clock, words::CLAIM_OPEN.get(lang).to_owned()),
@@ -48,7 +48,7 @@ fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, bu
     }
 }
 
-/// The list of claims for the inspector.
+/// Lists the scenario's claims (assertions about its run) and their results in the inspector.
 #[component]
 pub(crate) fn Claims(props: &PanelProps) -> Html {
     let lang = props.lang;

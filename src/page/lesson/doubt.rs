@@ -1,5 +1,4 @@
-//! Checks a lesson, and reports what is unfinished in it before it is tried or shared, with a button that leads
-//! there.
+//! Validates a lesson before it is previewed or shared. An unfinished step is reported with a button that opens it.
 
 use super::steps::{trouble_text, unworded};
 use crate::host::sliced::{run_key, use_sliced};
@@ -10,49 +9,52 @@ use quorate::session::Troubles;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What is known so far about the story of the open scenario.
+/// The results so far of validating the open scenario's story.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Findings {
-    /// The moment at which each step is told, if it is; `None` while the run is being computed.
+    /// The position in the run at which each story step is narrated, if it ever is. The whole list is `None` while
+    /// the run is being computed.
     pub(super) told: Rc<Option<Vec<Option<Told>>>>,
-    /// The mistakes, each with the index of its step; `None` until the story is checked.
+    /// The problems found in the story, each with the index of its story step, or `None` until the story has been
+    /// checked.
     pub(super) troubles: Option<Rc<Troubles>>,
     has_steps: bool,
 }
 
 impl Findings {
-    /// The point of the run at which a step is told.
+    /// Returns the position in the run at which a story step is narrated, or `None` if it never is or that is not
+    /// known yet.
     pub(super) fn told(&self, place: usize) -> Option<Told> {
         *(*self.told).as_ref()?.get(place)?
     }
 
-    /// The problem of a step, or with `None` of the story as a whole.
+    /// Returns the problem with a step, or with the story as a whole if the index is `None`.
     pub(super) fn trouble(&self, place: Option<usize>) -> Option<Trouble> {
         self.troubles.as_ref()?.iter().find(|(step, _)| *step == place).map(|(_, trouble)| *trouble)
     }
 
-    /// Whether the run is computed. The check of the story begins only then.
+    /// Returns whether the run has been computed. The story is checked only after that.
     pub(super) fn is_computed(&self) -> bool {
         self.told.is_some()
     }
 
-    /// Whether there is a story, and its check is not finished.
+    /// Returns whether there is a story that is still being checked.
     pub(crate) fn is_checking(&self) -> bool {
         self.has_steps && self.troubles.is_none()
     }
 
-    /// The first step that viewers will not see as intended, and why.
+    /// Returns the index of the first story step that readers will not see as intended, and its problem.
     pub(crate) fn unfinished(&self) -> Option<(usize, Trouble)> {
         self.troubles.as_ref()?.iter().find_map(|&(step, trouble)| {
-            // If the run is too long, not even the first step is told.
+            // If the run is too long, not even the first step is narrated.
             let step = step.or((trouble == Trouble::TooLong).then_some(0))?;
-            // The choice of nodes that a step shows is left to the author.
+            // The author is free to choose which nodes a step highlights, so that does not count as unfinished.
             (trouble != Trouble::Elsewhere).then_some((step, trouble))
         })
     }
 }
 
-/// Checks the story of the open scenario, again whenever it or its run has changed.
+/// Validates the open scenario's story, and does so again whenever the story or its run changes.
 #[hook]
 pub(crate) fn use_findings(host: &Host) -> Findings {
     let key = Rc::new(host.read(|session| {
@@ -74,10 +76,10 @@ pub(crate) fn use_findings(host: &Host) -> Findings {
 pub(crate) struct DoubtProps {
     pub(crate) panel: PanelProps,
     pub(crate) found: Option<(usize, Trouble)>,
-    /// Whether the check is still under way.
+    /// Whether validation is still in progress.
     #[prop_or_default]
     pub(crate) is_checking: bool,
-    /// Called when the author goes to the step.
+    /// Called when the author clicks the button that opens the unfinished story step.
     pub(crate) on_go: Callback<()>,
 }
 

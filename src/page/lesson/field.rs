@@ -1,4 +1,4 @@
-//! An input for a text in the language of the page.
+//! An input that edits a localised text in the current interface language.
 
 use crate::controls::{Gestures, input_value};
 use crate::host::Host;
@@ -18,7 +18,7 @@ pub(super) struct FieldProps {
     pub(super) words: Words,
     /// The maximum length in characters.
     pub(super) most: usize,
-    /// The number of lines; above 1 the input is a text area.
+    /// The number of lines. With more than one, the input is a text area.
     #[prop_or(1)]
     pub(super) lines: u32,
     /// Whether the text is required in at least one language.
@@ -27,7 +27,7 @@ pub(super) struct FieldProps {
     /// Whether the label is only read by screen readers.
     #[prop_or_default]
     pub(super) bare: bool,
-    /// Called with the new texts and the number of the gesture.
+    /// Called with the updated localised text and the gesture ID.
     pub(super) on_write: Callback<(Words, u32)>,
 }
 
@@ -37,8 +37,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
     let gestures = use_memo((), |()| Gestures::new(&props.host));
     // The text being typed, which may be newer than the one in the session.
     let typed = use_mut_ref(|| None::<String>);
-    // Whether a required text is empty at the moment. Until something is typed, the old one stays in the
-    // story.
+    // Whether a required text is currently empty. The story keeps the old text until something is typed.
     let blank = use_state_eq(|| false);
     let own = words.own(lang);
     let mut others = words.clone();

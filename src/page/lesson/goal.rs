@@ -17,15 +17,15 @@ use quorate::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The fields that an author can allow readers to change. Others are listed only if the solution changes
-/// them.
+/// The scenario fields that a lesson author can let readers change to reach a goal. Other fields are listed only if
+/// the goal's solution changes them.
 const FIELDS: [&str; 8] =
     ["weights", "thresholds", "faults", "by_hand", "settings", "flaws", "network", "clients"];
 
-/// The id of the input for the first claim.
+/// The element ID of the input for the lesson goal's first condition.
 pub(super) const CONDITION: &str = "lesson-condition";
 
-/// The goal at a step of the story, even if it has no claims yet; `None` if the step is something else.
+/// Returns the goal at a story step, even if it has no claims yet, or `None` if the step is not a goal.
 fn goal_at(scenario: &Scenario, place: usize) -> Option<&Goal> {
     match &scenario.story.get(place)?.task {
         Task::Reach(goal) => Some(goal),
@@ -33,7 +33,7 @@ fn goal_at(scenario: &Scenario, place: usize) -> Option<&Goal> {
     }
 }
 
-/// The claims of a goal in words.
+/// Describes each condition that a run must meet to reach a lesson goal.
 pub(super) fn conditions(goal: &Goal, scenario: &Scenario, lang: Lang) -> Vec<String> {
     goal.claims
         .iter()
@@ -53,7 +53,7 @@ fn change(host: &Host, place: usize, gesture: Option<u32>, change: impl FnOnce(&
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct GoalProps {
     pub(super) panel: PanelProps,
-    /// The index of the step.
+    /// The index of the goal's story step.
     pub(super) place: usize,
 }
 
@@ -136,7 +136,8 @@ struct ConditionsProps {
     goal: Goal,
 }
 
-/// The claims of a goal. Each is chosen from those that are not true of the present run; none is preselected.
+/// Edits the conditions of a lesson goal. The author picks them from the conditions that are false in the current
+/// run, and none is preselected.
 #[component]
 fn Conditions(props: &ConditionsProps) -> Html {
     let ConditionsProps { panel: PanelProps { host, lang, .. }, place, goal } = props;
@@ -159,7 +160,7 @@ fn Conditions(props: &ConditionsProps) -> Html {
     let met = std::iter::once(Claim::CLEAN).chain(properties);
     let met = met.filter(|claim| !goal.claims.contains(claim) && !open.contains(claim));
     let further: Rc<[Claim]> = others.iter().copied().chain(met).collect();
-    // An additional row adds a claim.
+    // One extra row lets the author add a claim.
     let count = CLAIMS_MAX.min(goal.claims.len() + 1);
     let rows = (0..count).map(|row| {
         let others = Rc::clone(if row == 0 { &others } else { &further });
@@ -179,21 +180,21 @@ fn Conditions(props: &ConditionsProps) -> Html {
 struct ConditionProps {
     host: Host,
     lang: Lang,
-    /// The index of the step.
+    /// The index of the goal's story step.
     place: usize,
-    /// The index of the claim in the goal.
+    /// The index of this row's condition among the goal's conditions.
     row: usize,
-    /// The claim; `None` in the row that adds one.
+    /// The goal condition that this row edits, or `None` for the row that adds a new condition.
     claim: Option<Claim>,
-    /// The claims that can be chosen instead.
+    /// The conditions that the author can choose instead of this row's.
     others: Rc<[Claim]>,
-    /// Whether these claims are still being looked for.
+    /// Whether the list of conditions to choose from is still being computed.
     is_checking: bool,
     /// The number of nodes.
     nodes: usize,
 }
 
-/// The row of a claim.
+/// Edits one of the conditions that a run must meet to reach a lesson goal.
 #[component]
 fn Condition(props: &ConditionProps) -> Html {
     let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes } = props;
@@ -250,7 +251,7 @@ fn Condition(props: &ConditionProps) -> Html {
     }
 }
 
-/// Defines the property that a condition names, or warns that any property will do.
+/// Returns the definition of the property that a claim refers to, or a warning if the claim matches any property.
 fn meaning(claim: &Claim, lang: Lang) -> Option<String> {
     if matches!(claim.what, What::Violated(None) | What::Stuck(None)) && claim.at_least > 0 {
         return Some(texts::TASK_ANY_PROPERTY.get(lang).to_owned());
@@ -272,7 +273,7 @@ struct BoundsProps {
     on_change: Callback<Claim>,
 }
 
-/// Inputs for the place, the count and the time window of a claim.
+/// Inputs that set on which node, how often and in which time window a goal condition's event must occur.
 #[component]
 fn Bounds(props: &BoundsProps) -> Html {
     let BoundsProps { host, claim, nodes, lang, name, on_change } = props;
@@ -320,17 +321,16 @@ fn Bounds(props: &BoundsProps) -> Html {
     }
 }
 
-/// A count from a number input.
 fn count(typed: Option<f64>) -> Option<u32> {
     typed.map(|typed| typed as u32)
 }
 
-/// A time from a number input in ms.
+/// Converts an input value in ms to a time.
 fn time(typed: Option<f64>) -> Option<Time> {
     typed.map(|ms| Time((ms * 1e3).round() as u64))
 }
 
-/// The place of an event, in words.
+/// Describes where a claim's event must happen: on a given node, on every node or on any node.
 fn place_text(host: &Host, what: What, lang: Lang) -> String {
     match (what, what.node()) {
         (_, Some(node)) => host.name(node),

@@ -1,5 +1,5 @@
-//! The editor of the lesson: the scenario's texts and its story. It stands beside the stage and the timeline,
-//! on which the author chooses moments.
+//! The lesson editor, which edits a scenario's text and story. It appears beside the diagram and the timeline,
+//! where the author picks the time of each step.
 
 mod answers;
 mod claims;
@@ -31,11 +31,11 @@ use yew::prelude::*;
 pub(crate) struct LessonProps {
     pub(crate) panel: PanelProps,
     pub(crate) on_mode: Callback<Mode>,
-    /// The step to which the editor should scroll, and the gesture that asked for it.
+    /// The story step to scroll to, and the ID of the gesture that requested it.
     pub(crate) led: Option<(usize, u32)>,
 }
 
-/// The input in which the problem of a step can be solved.
+/// Returns the element ID of the input in which the author can fix a story step's validation problem.
 fn mended_in(scenario: &Scenario, step: usize) -> &'static str {
     let Some(beat) = scenario.story.get(step) else { return steps::HEAD };
     match &beat.task {
@@ -45,8 +45,7 @@ fn mended_in(scenario: &Scenario, step: usize) -> &'static str {
     }
 }
 
-/// A text that was rewritten in one language, without the original's text in the others: that says something
-/// else now.
+/// After a text is edited in one language, clears its unchanged translations because they no longer match.
 fn rewritten(words: Words, original: &Words) -> Words {
     if words == *original {
         return words;
@@ -77,11 +76,11 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             }
         });
     }
-    // The problem that was reported when somebody tried the unfinished lesson. Trying it again ignores the
-    // problem.
+    // The problem reported when the author tried to preview an unfinished lesson. A second attempt ignores it.
     let doubt = use_state_eq(|| None::<(usize, Trouble)>);
     let findings = use_findings(host);
-    // Whether somebody wants to try the lesson. That waits for its check, but not for its run.
+    // Whether the author has requested a preview. The preview waits for validation in progress, but not for the run
+    // to be computed.
     let is_tried = use_state_eq(|| false);
     {
         let (host, on_mode, doubt) = (host.clone(), props.on_mode.clone(), doubt.clone());
@@ -100,7 +99,7 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
         });
     }
     let attempt = Callback::from(move |_: MouseEvent| is_tried.set(true));
-    // The claims are checked only while their fold is open.
+    // The claims are checked only while their section is expanded.
     let shows_claims = use_state_eq(|| false);
     let fold = {
         let shows_claims = shows_claims.setter();
@@ -143,8 +142,8 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-/// A button that restores the original's texts in a changed scenario, or removes the texts of a lesson so
-/// that a new one can be written.
+/// Renders a button that copies the original's text into an edited scenario, or clears a gallery lesson's text so
+/// that a new lesson can be written.
 fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
@@ -189,7 +188,7 @@ fn Next(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let next = host.read(|session| session.scenario().next.clone());
-    // Whether "by link" was chosen, as long as no link has been entered.
+    // Remembers that "by link" was selected until a link has been entered.
     let by_link = use_state_eq(|| false);
     let gallery = quorate::scenario::gallery();
     let place = gallery.iter().position(|(id, _)| *id == next);

@@ -1,4 +1,4 @@
-//! Shown while an author records a goal's solution: the status of the goal, and buttons that end the
+//! The panel shown while an author records a goal's solution. It has the goal's status and the buttons that end the
 //! recording.
 
 use super::goal::conditions;
@@ -8,9 +8,9 @@ use crate::words::lesson as texts;
 use quorate::session::{Action, Session, Trial};
 use yew::prelude::*;
 
-/// The id of the element that gets the focus when a recording begins.
+/// The ID of the heading that gets the focus when an author starts recording a goal's solution.
 pub(super) const PLACE: &str = "recorder";
-/// The id of the element that gets the focus when it has ended: the goal in the lesson.
+/// The ID of the goal's record button in the lesson editor, which gets the focus when a recording ends.
 pub(super) const BEGIN: &str = "lesson-record";
 
 #[component]

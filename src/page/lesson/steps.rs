@@ -1,4 +1,4 @@
-//! The list of the lesson's steps: when each is told, its problems, and the inputs of the open one.
+//! Lists the story's steps with their times and problems, and shows the editor for the selected step.
 
 use super::answers::Answers;
 use super::doubt::Findings;
@@ -15,10 +15,10 @@ use quorate::session::{Action, Edit, Session, Step};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The id of the input for the step's sentence.
+/// The element ID of the input for a step's caption.
 const SAID: &str = "lesson-say";
 
-/// A beat without the texts that no check reads, so that typing them does not repeat the checks.
+/// Returns a copy of a story step without the text that validation ignores, so that typing does not restart validation.
 pub(super) fn unworded(beat: &Beat) -> Beat {
     let mut beat = beat.clone();
     let is_counted = !beat.heard.is_empty();
@@ -54,7 +54,7 @@ pub(super) const fn trouble_text(trouble: Trouble) -> Text {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct StepsProps {
     pub(super) panel: PanelProps,
-    /// The step that is being edited.
+    /// The index of the story step that is being edited.
     pub(super) open: UseStateHandle<Option<usize>>,
     pub(super) findings: Findings,
 }
@@ -65,7 +65,7 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    // Says why a new step is not told exactly at the moment on show.
+    // Explains why a new step is not placed exactly at the playhead.
     let note = use_state_eq(String::new);
     let now = host.read(|session| session.frame().at);
     let current = current(findings, scenario.story.len(), now, **open);
@@ -163,7 +163,7 @@ fn step_key_handler(
 ) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" && !event.is_composing() {
-            // Moves the focus out of the inputs, so that the keys of the run work again.
+            // Move the focus out of the inputs, so that the playback shortcuts work again.
             dom::focus_soon(HEAD.to_owned());
         }
         let to = match event.key().as_str() {
@@ -182,7 +182,7 @@ fn step_key_handler(
 fn step_status(props: &StepsProps, place: usize, beat: &Beat) -> (Option<&'static str>, String) {
     let (host, lang, findings) = (&props.panel.host, props.panel.lang, &props.findings);
     let (told, whole) = (findings.told(place), findings.trouble(None));
-    // The check of a goal, and the reason that a step is not told, come later than its moment.
+    // A step's time is computed first. Checking a goal, or finding why a step is never narrated, takes longer.
     let is_known = findings.troubles.is_some() || (told.is_some() && !matches!(beat.task, Task::Reach(_)));
     match findings.trouble(Some(place)) {
         Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
@@ -214,17 +214,18 @@ fn add_step_button(props: &StepsProps, name: Text, step: Step, note: UseStateSet
     html! { <button key={name.en} class="btn small" type="button" disabled={is_full} {onclick}>{ icon(Icon::Plus) }{ name.get(lang) }</button> }
 }
 
-/// The id of the heading of the open step.
+/// The element ID of the header of the story step that is expanded for editing.
 pub(super) const HEAD: &str = "lesson-step";
 
-/// The last step that is told by a moment. If several are told there, the open one.
+/// Returns the last step that is narrated at or before `now`. If several steps share that time, the expanded one is
+/// preferred.
 fn current(findings: &Findings, steps: usize, now: Time, open: Option<usize>) -> Option<usize> {
     let told = |place: usize| findings.told(place).map(|told| told.at);
     let last = (0..steps).rev().find(|place| told(*place).is_some_and(|at| at <= now))?;
     open.filter(|open| told(*open) == told(last)).or(Some(last))
 }
 
-/// The moment at which a step is told, in words.
+/// Describes when a step is narrated.
 fn when(session: &Session, told: Option<Told>, place: usize, lang: Lang) -> String {
     let Some(told) = told else {
         return texts::STEP_UNTOLD.get(lang).to_owned();
@@ -240,8 +241,8 @@ fn when(session: &Session, told: Option<Told>, place: usize, lang: Lang) -> Stri
     }
 }
 
-/// Says that a new step is told earlier than the moment on show, because nothing has happened since. Empty
-/// otherwise.
+/// Returns a note for the author if a new story step was placed before the playhead because no event happened in
+/// between. Otherwise, returns an empty string.
 fn nearest(session: &Session, place: usize, lang: Lang) -> String {
     let now = session.frame().at;
     let told = session.moments_of(&session.scenario().story).get(place).copied().flatten();
@@ -259,12 +260,12 @@ struct FieldsProps {
     panel: PanelProps,
     /// The index of the step in the story.
     place: usize,
-    /// The point of the run at which the step is told; `None` if it is not told.
+    /// The point in the run at which the step is narrated, or `None` if it never is.
     told: Option<Told>,
-    /// Moves a step to another index, and the focus to an element.
+    /// Swaps the story steps at the two indices, and focuses the element with the given ID.
     turn: Callback<(usize, usize, &'static str)>,
     on_removed: Callback<()>,
-    /// Called with the new index of the step.
+    /// Called with the story step's new index after it has been moved to the playhead.
     on_moved: Callback<usize>,
 }
 
@@ -277,7 +278,7 @@ pub(super) fn rewrite(host: &Host, place: usize, gesture: Option<u32>, change: i
     }
 }
 
-/// The inputs of a step.
+/// The inputs for editing one story step.
 #[component]
 fn Fields(props: &FieldsProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
@@ -298,7 +299,7 @@ fn Fields(props: &FieldsProps) -> Html {
         let turn = props.turn.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             if let Some(to) = to {
-                // At either end of the list the pressed button disappears, so the other one gets the focus.
+                // At either end of the list, the pressed button becomes disabled, so the other button gets the focus.
                 let focus = if to == 0 {
                     DOWN
                 } else if to == last {
@@ -339,7 +340,7 @@ fn Fields(props: &FieldsProps) -> Html {
         let host = host.clone();
         Callback::from(move |nodes| rewrite(&host, place, None, |beat| beat.show = nodes))
     };
-    // Goals are not tied to a moment, and a long run is not told.
+    // Goals are not tied to a time, and long runs are not narrated.
     let is_movable =
         !matches!(beat.task, Task::Reach(_)) && host.read(|session| is_short(session.first().run()));
     let is_here = props.told.is_some_and(|told| words::moment(told.at) == words::moment(now));

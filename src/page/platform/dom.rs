@@ -1,4 +1,4 @@
-//! Access to the browser. Failures become `Option`, as an embedded page may be denied anything.
+//! Wrappers for browser APIs. Failures are returned as `None`, because an embedded page may be denied any API.
 
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -8,7 +8,7 @@ pub(crate) fn window() -> Option<Window> {
     web_sys::window()
 }
 
-/// Lets an event of this name happen to the window.
+/// Dispatches a custom event on `window`.
 pub(crate) fn dispatch(name: &str) {
     if let (Some(window), Ok(event)) = (window(), Event::new(name)) {
         let _ = window.dispatch_event(&event);
@@ -24,7 +24,6 @@ pub(crate) fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
-/// Whether a media query holds.
 pub(crate) fn media(query: &str) -> bool {
     window().and_then(|window| window.match_media(query).ok().flatten()).is_some_and(|list| list.matches())
 }
@@ -34,7 +33,6 @@ pub(crate) fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
-/// Whether the person prefers reduced motion.
 pub(crate) fn reduced_motion() -> bool {
     media("(prefers-reduced-motion: reduce)")
 }
@@ -62,7 +60,7 @@ impl Drop for Listener {
     }
 }
 
-/// Runs a function once after a delay, unless it is dropped before.
+/// A timer that runs a function once after a delay. Dropping it cancels the timer.
 pub(crate) struct Timeout {
     id: Option<i32>,
     _closure: Closure<dyn FnMut()>,
@@ -87,14 +85,14 @@ impl Drop for Timeout {
     }
 }
 
-/// Sets a custom property of an element, which also works where inline styles are forbidden.
+/// Sets a CSS property on an element. This works even if the content security policy forbids inline styles.
 pub(crate) fn set_property(node: &yew::NodeRef, name: &str, value: &str) {
     if let Some(element) = node.cast::<web_sys::HtmlElement>() {
         let _ = element.style().set_property(name, value);
     }
 }
 
-/// A random seed, small enough to be read out. This is the only source of real randomness.
+/// Returns a random seed that is short enough to read aloud. This is the simulator's only source of real randomness.
 pub(crate) fn random_seed() -> u64 {
     let mut bytes = [0u8; 4];
     let drawn = window()
@@ -103,15 +101,15 @@ pub(crate) fn random_seed() -> u64 {
     if drawn { u64::from(u32::from_le_bytes(bytes)) } else { now_ms() as u64 }
 }
 
-/// Gives the focus to the first element that a selector finds.
+/// Focuses the first element that matches a selector.
 pub(crate) fn focus(selector: &str) {
     if let Some(element) = find(selector) {
-        // An SVG element has the same method.
+        // The cast also works for an SVG element, which has the same `focus` method.
         let _ = element.unchecked_into::<web_sys::HtmlElement>().focus();
     }
 }
 
-/// Gives an element the focus after a moment, when it has been rendered.
+/// Focuses an element after a short delay, which gives it time to be rendered.
 pub(crate) fn focus_soon(id: String) {
     let focus = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));
@@ -122,7 +120,7 @@ pub(crate) fn focus_soon(id: String) {
     after(30, focus);
 }
 
-/// Gives a text field the focus in the next task and selects its text, so that typing replaces it.
+/// Focuses a text field after a short delay and selects its text, so that typing replaces it.
 pub(crate) fn select_soon(id: String) {
     let select = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));
@@ -146,12 +144,11 @@ pub(crate) fn after(ms: i32, run: impl FnOnce() + 'static) {
     }
 }
 
-/// Takes the focus from the element that has it.
 pub(crate) fn leave_focus() {
     focused().inspect(|element| _ = element.blur());
 }
 
-/// The element with the focus. It may be a part of a picture, which has the same methods for the focus.
+/// Returns the focused element. It may actually be an SVG element, which has the same focus methods.
 pub(crate) fn focused() -> Option<web_sys::HtmlElement> {
     Some(document()?.active_element()?.unchecked_into())
 }
@@ -166,15 +163,15 @@ pub(crate) fn toggle_full_screen() {
     }
 }
 
-/// Waits for a number of ms.
+/// Waits for `ms` milliseconds.
 pub(crate) async fn sleep(ms: i32) {
     let mut wait = |done: js_sys::Function, _| after(ms, move || drop(done.call0(&JsValue::NULL)));
     // This promise is never rejected.
     let _ = JsFuture::from(js_sys::Promise::new(&mut wait)).await;
 }
 
-/// Lets the browser handle input and draw, and continues as soon as possible. A nested timer would wait for at least 4 ms.
-/// A hidden page does use a timer, so that the browser can throttle it.
+/// Lets the browser handle input and paint, and resumes as soon as possible. It uses a `MessageChannel` because a
+/// nested timer would wait at least 4 ms. A hidden page uses a timer instead, so that the browser can throttle it.
 pub(crate) async fn next_task() {
     let Some(channel) = web_sys::MessageChannel::new().ok().filter(|_| !is_hidden()) else {
         return sleep(0).await;
@@ -187,7 +184,7 @@ pub(crate) async fn next_task() {
     channel.port1().close();
 }
 
-/// Loads the style sheets that the first picture does not need. Resolves when each has loaded or failed.
+/// Loads the style sheets that the first render does not need. Resolves when all of them have loaded or failed.
 pub(crate) fn late_styles() -> JsFuture {
     let sheets = js_sys::Array::new();
     let next = || document()?.query_selector("link[disabled]").ok()?;
@@ -225,7 +222,7 @@ pub(crate) fn reload() {
     }
 }
 
-/// The address without query and fragment.
+/// Returns the page's URL without its query and fragment.
 pub(crate) fn base_address() -> String {
     let location = window().map(|window| window.location());
     let part = |get: fn(&web_sys::Location) -> Result<String, JsValue>| {
@@ -235,23 +232,23 @@ pub(crate) fn base_address() -> String {
     if origin != "null" {
         return format!("{origin}{path}");
     }
-    // A page opened from a file has the origin "null". If it was saved by the page on a server, it links there.
+    // A page opened from a file has the origin "null". If the file was saved from a hosted copy, use that copy's URL.
     let root = document().and_then(|document| document.document_element());
     root.and_then(|root| root.get_attribute("data-home")).unwrap_or_else(|| format!("file://{path}"))
 }
 
-/// Whether others can open this page's address: not that of a file on a disk.
+/// Returns whether other people can open this page's URL, which is not the case for a local file.
 pub(crate) fn has_address() -> bool {
     base_address().starts_with("http")
 }
 
-/// The pieces of the whole page as one file that opens with the given fragment, with `more` in its head; `None` if
-/// it could not be fetched.
+/// Returns the blob parts of a standalone HTML copy of the playground, which opens with `fragment` and has `more`
+/// in its `<head>`. Returns `None` if the page could not be fetched.
 pub(crate) async fn one_file(fragment: &str, more: &str) -> Option<js_sys::Array> {
     const HEAD: &str = "<head>";
     let answer = JsFuture::from(window()?.fetch_with_str("quorate.html")).await.ok()?;
     let answer: web_sys::Response = answer.dyn_into().ok()?;
-    // The page has several MB, so only its beginning is read.
+    // The page is several MB long, so only its beginning is decoded.
     let page = JsFuture::from(answer.blob().ok()?).await.ok().filter(|_| answer.ok())?;
     let page: web_sys::Blob = page.dyn_into().ok()?;
     let start = JsFuture::from(page.slice_with_i32_and_i32(0, 1_024).ok()?.text()).await.ok()?.as_string()?;
@@ -283,7 +280,7 @@ pub(crate) fn find(selector: &str) -> Option<web_sys::Element> {
     document()?.query_selector(selector).ok()?
 }
 
-/// The address of the licences of all that the page contains. Only a published page has them.
+/// Returns the URL of the licence notices for everything that the page bundles. Only a published build has them.
 pub(crate) fn licences() -> Option<String> {
     document()?.query_selector("link[rel=license]").ok()??.get_attribute("href")
 }
@@ -293,18 +290,17 @@ pub(crate) fn is_framed() -> bool {
     window().is_some_and(|window| window.parent().ok().flatten() != Some(window.clone()))
 }
 
-/// The fragment of the address, with its `#`.
+/// Returns the URL fragment, including the `#`.
 pub(crate) fn fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// Sets the fragment of the address and a text stored with it: as a new entry of the history, or replacing
-/// the present one.
+/// Sets the URL fragment and the history state. Pushes a new history entry if `is_new` is set, and otherwise
+/// replaces the current entry.
 pub(crate) fn set_fragment(fragment: &str, state: Option<&str>, is_new: bool) {
     let Some(history) = window().and_then(|window| window.history().ok()) else { return };
     let state = state.map_or(JsValue::NULL, JsValue::from_str);
-    // The browser may refuse a fragment that is too long, or too frequent changes; the address then stays as
-    // it is.
+    // The browser may reject a very long fragment or very frequent changes. The URL then stays unchanged.
     let _ = if is_new {
         history.push_state_with_url(&state, "", Some(fragment))
     } else {
@@ -317,12 +313,12 @@ pub(crate) fn go_back() {
     let _ = window().and_then(|window| window.history().ok()).map(|history| history.back());
 }
 
-/// The text stored with the present entry of the history.
+/// Returns the string stored with the current browser history entry.
 pub(crate) fn entry_state() -> Option<String> {
     window()?.history().ok()?.state().ok()?.as_string()
 }
 
-/// Copies a text to the clipboard. Calls `done` with whether it succeeded.
+/// Copies text to the clipboard, and passes `true` to `done` if that succeeded.
 pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
     let Some(window) = window() else { return };
     let clipboard = window.navigator().clipboard();
@@ -343,12 +339,12 @@ pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
     }
 }
 
-/// Saves a text as a file, as a download.
+/// Downloads text as a file.
 pub(crate) fn save_file(name: &str, kind: &str, text: &str) -> Option<()> {
     save_pieces(name, kind, &js_sys::Array::of1(&text.into()))
 }
 
-/// Saves a file that consists of several strings or blobs. A long one need not be put together first.
+/// Downloads a file made of several strings or blobs, without concatenating them first.
 pub(crate) fn save_pieces(name: &str, kind: &str, pieces: &js_sys::Array) -> Option<()> {
     let options = web_sys::BlobPropertyBag::new();
     options.set_type(kind);
@@ -364,8 +360,8 @@ pub(crate) fn save_pieces(name: &str, kind: &str, pieces: &js_sys::Array) -> Opt
     Some(())
 }
 
-/// Shows an element that reaches out of its parent. Otherwise nothing moves, as scrolling also changes where the Tab key
-/// continues.
+/// Scrolls an element into view only if it overflows its parent, because scrolling also changes where Tab
+/// navigation resumes.
 pub(crate) fn reveal(id: &str) {
     let element = document().and_then(|document| document.get_element_by_id(id));
     let in_sight = element.and_then(|element| {
@@ -379,7 +375,7 @@ pub(crate) fn reveal(id: &str) {
     }
 }
 
-/// Scrolls the surrounding boxes just far enough to show an element.
+/// Scrolls an element's ancestors just far enough to show it.
 pub(crate) fn scroll_into_sight(id: &str) {
     scroll_to(id, web_sys::ScrollLogicalPosition::Nearest);
 }

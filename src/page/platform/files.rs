@@ -1,27 +1,27 @@
-//! Reads the files that people open, however they were saved.
+//! Reads the files that users open, regardless of their encoding and line endings.
 
 use js_sys::{Array, JsString, RegExp, Uint8Array};
 use quorate::scenario::encoding_of;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, File, FileReader};
 
-/// The number of bytes by which the encoding and the line ends of a file are recognised.
+/// The number of leading bytes used to detect a file's encoding and line endings.
 const HEAD: i32 = 1 << 20;
-/// The largest file that is converted, in bytes: browsers have no longer strings.
+/// The maximum size of a file that is converted to UTF-8, in bytes. Browsers do not support longer strings.
 const CONVERTED_MAX: f64 = 5e8;
 
-/// Reads a file as UTF-8; `None` if that fails.
+/// Reads a file as UTF-8 and passes the text to `done`, or `None` on failure.
 pub(crate) fn read_text(file: &Blob, done: impl FnOnce(Option<String>) + 'static) {
     read(|reader| reader.read_as_text(file), move |text| done(text.as_string()));
 }
 
-/// Whether the beginning of a file is that of a ZIP archive, such as a workbook.
+/// Returns whether a file starts with the ZIP signature, as a spreadsheet workbook does.
 pub(crate) fn is_archive(head: &str) -> bool {
     head.starts_with("PK\u{3}\u{4}")
 }
 
-/// Gives a file in UTF-8, with `\n` for a `\r` that ends a line alone. One that is so already, or cannot be read, is
-/// passed on as it is.
+/// Converts a file to UTF-8, replaces each lone `\r` with `\n`, and passes the result to `done`. A file that needs
+/// no conversion or cannot be read is passed on unchanged.
 pub(crate) fn as_utf8(file: &File, done: impl FnOnce(File) + 'static) {
     let file = file.clone();
     let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return done(file) };
@@ -30,7 +30,7 @@ pub(crate) fn as_utf8(file: &File, done: impl FnOnce(File) + 'static) {
         move |head| {
             let mut head = if head.is_object() { Uint8Array::new(&head).to_vec() } else { Vec::new() };
             if head.len() == HEAD as usize {
-                // The cut may be within a character.
+                // The sample may end in the middle of a character.
                 head.truncate(head.iter().rposition(u8::is_ascii).unwrap_or(0));
             }
             let encoding = encoding_of(&head);
@@ -47,13 +47,13 @@ pub(crate) fn as_utf8(file: &File, done: impl FnOnce(File) + 'static) {
     );
 }
 
-/// A file with this text, which stays outside the memory of wasm.
+/// Creates a file from `text`, replacing each lone `\r` with `\n`. The text is never copied into wasm memory.
 fn with_line_feeds(text: JsValue, name: &str) -> Option<File> {
     let text = text.dyn_into::<JsString>().ok()?.replace_by_pattern(&RegExp::new("\\r(?!\\n)", "g"), "\n");
     File::new_with_str_sequence(&Array::of1(&text), name).ok()
 }
 
-/// Starts a `FileReader`, and passes on its result: `null` if it fails.
+/// Starts a `FileReader` and passes its result to `done`, or `null` on failure.
 fn read(start: impl FnOnce(&FileReader) -> Result<(), JsValue>, done: impl FnOnce(JsValue) + 'static) {
     let Ok(reader) = FileReader::new() else { return done(JsValue::NULL) };
     let finished = reader.clone();

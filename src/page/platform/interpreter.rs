@@ -1,4 +1,4 @@
-//! Fetches the bundles of `www/script/` when they are wanted, in the window and in a worker.
+//! Loads the JavaScript bundles in `www/script/` on demand, on the main thread or in a worker.
 
 mod binding;
 
@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// From `www/script/importer.js`. A page that was built without the bundles lacks it.
+    /// Defined in `www/script/importer.js`. It is missing if the page was built without the bundles.
     #[wasm_bindgen(catch, js_name = importBundle)]
     async fn import_bundle(name: &str) -> Result<JsValue, JsValue>;
 
@@ -19,12 +19,12 @@ extern "C" {
     async fn load(this: &InterpreterBundle) -> Result<JsValue, JsValue>;
 }
 
-/// The exports of a bundle.
+/// Imports a bundle and returns its exports.
 pub(crate) async fn import(name: &str) -> Result<JsValue, ()> {
     import_bundle(name).await.map_err(log_error)
 }
 
-/// Makes scripts run on this thread, unless they do already.
+/// Loads the JavaScript interpreter for this thread, unless it is already loaded.
 pub(crate) async fn load() -> Result<(), ()> {
     if !sandbox::is_ready() {
         let bundle: InterpreterBundle = import("interpreter").await?.unchecked_into();

@@ -1,4 +1,4 @@
-//! The browser: its document, files and workers, and the loading of the page in parts.
+//! Browser access: the DOM, files, web workers and the lazy loading of wasm parts.
 
 pub(crate) mod dom;
 pub(crate) mod files;

@@ -1,25 +1,24 @@
-//! Splits the page into parts, which are fetched when they are needed.
+//! Splits the playground's wasm into parts that are downloaded on demand.
 //!
-//! A function written with [`later`] is the entry to such a part: all code that only this function needs is
-//! in a file of its own. This requires the feature `split` and a tool that splits the wasm;
-//! `cargo xtask build` provides both. Without them the page is a single file and everything is there from the
-//! start.
+//! A function defined with [`later`] is the entry point of a part. All code that only this function needs goes into
+//! a separate file. This requires the `split` feature and a wasm splitting tool, both of which `cargo xtask build`
+//! provides. Without them, all code is in one file and is loaded at start-up.
 
 use super::dom;
 
-/// The error if a part cannot be fetched.
+/// The error returned if a lazily loaded wasm file cannot be downloaded.
 #[cfg(feature = "split")]
 pub(crate) use wasm_split_helpers::SplitLoaderError as Missing;
 
-/// The error if a part cannot be fetched, which cannot happen without parts.
+/// Without the `split` feature, nothing is downloaded, so loading cannot fail.
 #[cfg(not(feature = "split"))]
 pub(crate) type Missing = std::convert::Infallible;
 
-/// The times between attempts to fetch a part, in ms.
+/// The delays before each retry of a failed download, in ms.
 const AGAIN_MS: [i32; 3] = [300, 1_000, 3_000];
 
-/// Defines a function in a separate part of the page. Calling it fetches the part if necessary:
-/// `later! { part: fn name() -> Type { … } }` gives `async fn name() -> Result<Type, Missing>`.
+/// Defines a function in a separate wasm part, which is downloaded on the first call.
+/// `later! { part: fn name() -> Type { … } }` expands to `async fn name() -> Result<Type, Missing>`.
 macro_rules! later {
     ($part:ident: fn $name:ident() -> $type:ty $body:block) => {
         #[cfg(feature = "split")]
@@ -36,7 +35,7 @@ macro_rules! later {
 }
 pub(crate) use later;
 
-/// Calls such a function, and tries again a few times if its part cannot be fetched.
+/// Calls a function defined with `later!`, retrying a few times if the wasm file that contains it cannot be downloaded.
 pub(crate) async fn fetch<T>(open: impl AsyncFn() -> Result<T, Missing>) -> Result<T, Missing> {
     for wait in AGAIN_MS {
         match open().await {
@@ -47,11 +46,12 @@ pub(crate) async fn fetch<T>(open: impl AsyncFn() -> Result<T, Missing>) -> Resu
     open().await
 }
 
-/// Fetches a part and the late style sheets. When both are there, calls the function that the part returns.
+/// Downloads a lazily loaded wasm file and the deferred style sheets, and then calls the initialiser that
+/// `entry_point` returns.
 pub(crate) async fn fill_with_styles(open: impl AsyncFn() -> Result<fn(), Missing>) -> Result<(), Missing> {
     let styles = dom::late_styles();
     let fill = fetch(open).await?;
-    // Continues even if a style sheet failed: a page that looks odd is better than none.
+    // Continue even if a style sheet failed, because a badly styled page is better than no page.
     _ = styles.await;
     fill();
     Ok(())

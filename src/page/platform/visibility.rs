@@ -1,9 +1,9 @@
-//! Finds out when an element comes into view.
+//! Detects when an element scrolls into view.
 
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// Calls a function once when an element becomes visible, unless it is dropped before.
+/// Calls a function once when an element becomes visible. Dropping it cancels the call.
 pub(crate) struct Sight(
     web_sys::IntersectionObserver,
     #[allow(dead_code, reason = "it is called while it is kept")] Closure<dyn FnMut(js_sys::Array)>,

@@ -1,8 +1,8 @@
-//! Carries out long computations in a web worker, which runs this same wasm.
+//! Runs long computations in a web worker, which executes the same wasm module as the page.
 //!
-//! The page passes its compiled module to the worker, so that nothing is fetched or compiled twice, together
-//! with the order. Both are sent as JavaScript values, not as text. The worker answers with a few reports per
-//! second. To stop it, the page terminates it, which works at any time and frees its memory at once.
+//! The page sends the worker a request and the compiled module, so that nothing is fetched or compiled twice. Both
+//! are sent as JavaScript values, not as text. The worker sends back a few progress reports per second. To cancel a
+//! job, the page terminates the worker, which works at any time and frees its memory immediately.
 
 use super::parts::later;
 use super::{dom, interpreter};
@@ -20,27 +20,28 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DedicatedWorkerGlobalScope, Event, File, MessageEvent, Worker};
 
-/// The longest time that a worker computes without a break, in ms.
+/// How long a worker computes before yielding to its event loop, in ms.
 const SLICE_MS: f64 = 40.0;
-/// The shortest time between two reports, in ms.
+/// The minimum interval between progress reports, in ms.
 const REPORT_MS: f64 = 120.0;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The address of this script. wasm-bindgen imports a JavaScript value only as a thread-local.
+    /// The URL of this script. wasm-bindgen can import a JavaScript value only as a thread-local.
     #[wasm_bindgen(thread_local_v2, js_namespace = ["import", "meta"], js_name = url)]
     static SCRIPT: String;
 }
 
-/// News from a worker.
+/// An event that the page receives from a worker.
 pub(crate) enum Heard {
-    /// A report, with the downtimes if it is a comparison. The last one says that it is the last.
+    /// A progress report, which also indicates whether more reports will follow. A protocol comparison adds each
+    /// protocol's downtime.
     Said(Box<Said>, Vec<Downtime>),
     /// The worker did not start, or crashed.
     Failed,
 }
 
-/// A running worker; dropping this terminates it.
+/// A handle to a running worker. Dropping it terminates the worker.
 pub(crate) struct Job {
     worker: Worker,
     _heard: Closure<dyn FnMut(MessageEvent)>,
@@ -48,12 +49,13 @@ pub(crate) struct Job {
 }
 
 impl Job {
-    /// Starts a worker with an order; `None` if the browser does not allow workers here.
+    /// Starts a worker for a request. Returns `None` if the browser does not allow workers here.
     pub(crate) fn start(order: &Order, heard: impl Fn(Heard) + 'static) -> Option<Self> {
         Self::start_with(order, None, heard)
     }
 
-    /// The same, with a file from which the worker reads the text of a history.
+    /// Starts a worker for a request, with an optional file from which the worker reads a client history. Returns
+    /// `None` if the worker cannot be started.
     pub(crate) fn start_with(
         order: &Order,
         file: Option<&File>,
@@ -67,13 +69,13 @@ impl Job {
         })
     }
 
-    /// Starts a worker that tests the script of a document. `heard` gets each report and whether more will follow, or
-    /// `None` if the worker has failed.
+    /// Starts a worker that tests the script in a scenario's JSON. `on_event` receives each report and whether more
+    /// will follow, or `None` if the worker failed.
     pub(crate) fn test(document: &str, heard: impl Fn(Option<(TestReport, bool)>) + 'static) -> Option<Self> {
         Self::spawn(document.into(), None, move |said| heard(from_value(said).ok()))
     }
 
-    /// `heard` gets `null` if the worker has failed.
+    /// Spawns a worker and sends it the request. `on_event` receives each message, or `null` if the worker failed.
     fn spawn(order: JsValue, file: Option<&File>, heard: impl Fn(JsValue) + 'static) -> Option<Self> {
         let address = dom::document()?.query_selector("[data-worker]").ok()??.get_attribute("data-worker")?;
         let worker = Worker::new(&address).ok()?;
@@ -100,7 +102,7 @@ impl Job {
         for (name, value) in parts {
             Reflect::set(&message, &name.into(), &value).ok()?;
         }
-        // If the message cannot be sent, this is dropped, which terminates the worker.
+        // If the message cannot be sent, `job` is dropped, which terminates the worker.
         let job = Self { worker, _heard: heard, _failed: failed };
         job.worker.post_message(&message).ok()?;
         Some(job)
@@ -115,21 +117,22 @@ impl Drop for Job {
     }
 }
 
-/// Converts an order or a report to a JavaScript value. Seeds have 64 bits and are sent as BigInt.
+/// Converts a request or a report to a JavaScript value. Seeds have 64 bits and are sent as BigInt.
 fn value(crosses: &impl Serialize) -> Option<JsValue> {
     crosses.serialize(&Serializer::new().serialize_large_number_types_as_bigints(true)).ok()
 }
 
-/// What a worker does.
+/// The computation that a worker runs.
 enum Work {
     Task(Task),
     Test(Box<Test>),
-    /// The order has a script, whose interpreter could not be fetched.
+    /// The request contains a script, but the interpreter could not be downloaded.
     NoInterpreter,
 }
 
 impl Work {
-    /// Reads the order that `worker.js` has stored: an [`Order`], or a document to test.
+    /// Reads the request that `worker.js` stored in the global scope. It is either an [`Order`] or the JSON of a
+    /// scenario to test.
     async fn ordered(scope: &DedicatedWorkerGlobalScope) -> Option<Self> {
         let order = Reflect::get(scope, &"order".into()).ok()?;
         if let Some(document) = order.as_string() {
@@ -148,7 +151,7 @@ impl Work {
         Some(Self::Task(Task::new(&order)))
     }
 
-    /// Computes a slice, and returns whether there is more to do.
+    /// Does a small amount of work, and returns whether there is more to do.
     fn advance(&mut self) -> bool {
         match self {
             Self::Task(task) => task.advance(),
@@ -180,7 +183,6 @@ fn runs_script(order: &Order) -> bool {
     from_json(document).is_ok_and(|scenario| scenario.has_script())
 }
 
-/// The state of the worker.
 struct Working {
     scope: DedicatedWorkerGlobalScope,
     work: Work,
@@ -189,7 +191,7 @@ struct Working {
     again: Option<js_sys::Function>,
 }
 
-/// The entry point of the worker: fetches the code that only a worker needs, and starts.
+/// The worker's entry point. It downloads the code that only workers need, and starts the task.
 pub(crate) fn run() {
     spawn_local(async {
         if work().await.is_err() {
@@ -224,7 +226,7 @@ async fn begin() {
 }
 
 impl Working {
-    /// Computes for a while, reports if it is time, and continues in a new task.
+    /// Computes for one time slice, sends a report if one is due, and schedules the next slice.
     fn turn(&mut self) {
         let start = self.now_ms();
         if self.began == 0.0 {

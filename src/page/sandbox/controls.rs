@@ -11,25 +11,27 @@ use quorate::scenario::Scenario;
 use quorate::session::{Action, Intent, LiveIntent, Session, Speed, StateIntent};
 use yew::prelude::*;
 
-/// The speeds, relative to the normal one.
+/// The playback speeds, as multiples of the normal speed, with their labels.
 const SPEEDS: [(f64, &str); 6] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (16.0, "16×")];
-/// The largest cluster that is offered. The Details view allows more.
+/// The largest cluster size in the sandbox's menu. The Details view allows more nodes.
 const NODES_MAX: usize = 9;
 
-/// Opens the sandbox of a protocol. Scripts and recordings have none, and get that of the first protocol.
+/// Opens a protocol's sandbox. Scripts and recordings have no sandbox, so they fall back to the first protocol in
+/// the catalogue.
 pub(crate) fn open(host: &Host, entry: &Entry) {
     let entry = PROTOCOLS.iter().find(|listed| *listed == entry).unwrap_or(&PROTOCOLS[0]);
     host.perform(Intent::Live(LiveIntent::Open(Box::new(Scenario::sandbox(entry)), None)));
     host.watch();
 }
 
-/// Whether the session is a sandbox. A live run that interrupts a lesson keeps the lesson's screen instead.
+/// Returns whether the session is a sandbox, meaning a live run that the user did not start from within a lesson.
 pub(crate) fn is_open(session: &Session) -> bool {
     session.is_live() && session.interrupted().is_none()
 }
 
-/// The lists for the protocol and the number of nodes; `None` unless a listed protocol runs live.
+/// Renders the drop-down lists for the protocol and the cluster size. Returns `None` unless the sandbox is running
+/// a protocol from the catalogue.
 pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     let (entry, nodes) = host.read(|session| {
         is_open(session).then(|| (session.scenario().entry, session.scenario().weights.len()))
@@ -52,13 +54,13 @@ pub(crate) fn cluster_pickers(host: &Host, lang: Lang) -> Option<Html> {
     })
 }
 
-/// The index of the speed that is closest to the present one, which the Details view can set freely.
+/// Returns the index of the preset closest to the current speed, which the Details view can set to any value.
 fn speed_index(session: &Session) -> usize {
     let factor = if let Speed::Ratio(ratio) = session.playback().speed { ratio / Speed::LIVE } else { 1.0 };
     SPEEDS.windows(2).take_while(|pair| pair[0].0 * pair[1].0 < factor * factor).count()
 }
 
-/// **Pause**, **Step**, the speed and **Start again**.
+/// Renders **Pause**, **Step**, the speed menu and **Start again**.
 pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
     let (is_playing, chosen) = host.read(|session| (session.playback().playing, speed_index(session)));
     let on_pick = {
@@ -89,7 +91,8 @@ pub(crate) fn transport(host: &Host, lang: Lang) -> Html {
     }
 }
 
-/// An embed has loaded the editor only if it was given a state.
+/// Returns whether the starting state can be edited. An embed loads that editor only if its scenario has a starting
+/// state.
 fn can_set_state(host: &Host) -> bool {
     host.read(|session| {
         is_open(session)

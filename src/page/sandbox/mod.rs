@@ -1,4 +1,4 @@
-//! The parts of the screen that only a live run has: the choice of the cluster, the playback buttons and the status.
+//! The interface that only a live run has: the protocol and size menus, the playback buttons and the status panel.
 
 quorate::model::translations!(crate::sandbox);
 
@@ -14,7 +14,7 @@ use crate::host::Host;
 use quorate::session::Intent;
 use yew::prelude::*;
 
-/// A click handler that performs an intent.
+/// Returns a click handler that performs an intent.
 fn performs(host: &Host, intent: Intent) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| host.perform(intent.clone()))

@@ -1,4 +1,5 @@
-//! The panel of a live run: what is true now, and one thing to try. After a what-if, it shows the comparison instead.
+//! The panel of a live run, which shows the current status and suggests one thing to try. After a what-if edit,
+//! such as a new weight, it shows the comparison instead.
 
 use crate::host::{Host, PanelProps};
 use crate::stage::ties::tied;
@@ -9,7 +10,7 @@ use quorate::session::{Action, Edit, Intent, LiveIntent, Session};
 use quorate::status::{Suggestion, introduction};
 use yew::prelude::*;
 
-/// What the button of the panel does.
+/// The action of the panel's button.
 #[derive(Clone, Copy)]
 enum Next {
     Try(Suggestion),
@@ -18,7 +19,8 @@ enum Next {
 }
 
 impl Next {
-    /// The edits depend on the moment, so they are only made when the button is pressed.
+    /// Builds the session command for this button action. Call it when the button is pressed, because the edits
+    /// depend on the playhead.
     fn intent(self, session: &Session) -> Option<Intent> {
         let act = |edits| Intent::Live(LiveIntent::Act(edits));
         Some(match self {
@@ -41,7 +43,7 @@ impl Next {
     }
 }
 
-/// The sentence and the button of a suggestion. Both are empty if the session does not allow it.
+/// Returns a suggestion's hint and button label. Both are empty if the session does not allow the edit.
 fn offer(suggestion: Suggestion, session: &Session, lang: Lang) -> [String; 2] {
     const NONE: Text = Text::same("");
     let (field, node, texts) = match suggestion {
@@ -144,7 +146,7 @@ fn is_replaying(session: &Session) -> bool {
         .any(|at| session.wanted() < at && at <= session.end())
 }
 
-/// Whether the protocol has a story. The first download has none yet.
+/// Returns whether the protocol has a story. It is assumed to have one until its scenarios are loaded.
 fn has_tour(session: &Session) -> bool {
     let entry = session.scenario().entry;
     !entry.is_complete() || !entry.scenarios.is_empty()

@@ -1,4 +1,5 @@
-//! What a presenter has below the caption of a live run: the buttons of an interrupted lesson, and the leader's card.
+//! The controls below a live run's caption in Present mode: the navigation buttons of an interrupted lesson, and
+//! the leader's card.
 
 use super::performs;
 use crate::host::PanelProps;
@@ -10,7 +11,8 @@ use quorate::session::{Action, Intent, LiveIntent, Session};
 use quorate::sim::Health;
 use yew::prelude::*;
 
-/// The leader that takes part in the present step, or else the latest one.
+/// Returns the leader whose replication progress is shown in Present mode. This is the leader involved in the event
+/// being presented, or else the one with the highest term.
 fn leader(session: &Session) -> Option<NodeId> {
     let involved = session.live_step().map(|step| step.nodes).unwrap_or_default();
     let leaders = session.frame().nodes.iter().filter(|node| node.leads && node.health != Health::Crashed);

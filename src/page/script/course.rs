@@ -1,4 +1,4 @@
-//! The course around the editor: the choice of an exercise, its task, and the way back to one's own draft.
+//! The course controls around the code editor: the exercise menu, the task description and the student's saved drafts.
 
 use super::{click, drafts, homework, source, ways, words};
 use crate::controls::Picker;
@@ -11,7 +11,7 @@ use quorate::session::Action;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// The menu of exercises. Homework has only its title.
+/// Renders the exercise menu, or only the exercise's title for homework.
 pub(super) fn picker(host: &Host, exercise: Option<&Exercise>, lang: Lang) -> Html {
     let is_open_passed = drafts::has_passed(host, exercise, &host.read(source));
     if host.read(homework::handout).is_some() {
@@ -31,7 +31,7 @@ const fn mark(is_passed: bool) -> &'static str {
     if is_passed { " ✓" } else { "" }
 }
 
-/// The menu of the code that is kept beside the draft, if there is any.
+/// Renders a menu of the saved code other than the current draft, if there is any.
 pub(super) fn earlier(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
     let option = |drafts::Earlier { code, replaced_ms }: drafts::Earlier| {
         let date = |ms: f64| js_sys::Date::new(&ms.into()).to_locale_string(lang.tag(), &JsValue::UNDEFINED);
@@ -61,7 +61,7 @@ pub(super) fn earlier(host: &Host, exercise: Option<&'static Exercise>, lang: La
     Some(html! { <Picker class="code-earlier" {label} {options} {chosen} {on_pick} /> })
 }
 
-/// The task, which is folded while the result of a test needs the room.
+/// Renders the task description, which is collapsed while a test result needs the space.
 pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: bool, lang: Lang) -> Html {
     let button = |text: Text, onclick: Callback<MouseEvent>| {
         html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> }
@@ -94,14 +94,14 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
 }
 
 fn show_solution(host: &Host, exercise: &Exercise) {
-    // With a draft there is a way back, even if nothing has been typed yet.
+    // Save a draft even if nothing has been typed yet, so that the student can return to it.
     if drafts::of(host, Some(exercise)).is_none() {
         drafts::keep(host);
     }
     host.act(Action::Open(Box::new(exercise.solution(host.lang())), None));
 }
 
-/// A note if the open code is not saved, is not the student's draft, or has an unknown author.
+/// Renders a notice if the open code is not saved, is not the student's draft, or has an unknown author.
 pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
     if let Some(handout) = host.read(homework::handout).filter(|_| !student::is_working(host)) {
         let text = if handout.student.is_empty() { words::NEEDS_NAME } else { words::NOT_YOURS };
@@ -119,7 +119,7 @@ pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang)
     if shared.is_some_and(|code| code == host.read(source) && drafts::of(host, exercise) == Some(code)) {
         return Some(html! { <p class="code-note"><span>{ words::WAS_SHARED.get(lang) }</span></p> });
     }
-    // The buttons go with the note, so the panel takes the focus.
+    // The buttons disappear with the notice, so move the focus to the panel.
     let back = click(host, move |host| {
         ways::open(host, exercise);
         dom::focus("#code");

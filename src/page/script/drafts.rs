@@ -1,8 +1,9 @@
-//! The student's own code, for each exercise and for their own protocol.
+//! Saves the student's code for each exercise and for their own protocol.
 //!
-//! The draft is the code that was edited last. An edit replaces only the code that it was made from: if that is not the
-//! draft, as after a link or in a second tab, the draft joins the earlier ones. The code that has passed the test is
-//! kept as well, and only it is marked. Homework has separate drafts for each student and handout.
+//! The draft is the most recently edited code. An edit overwrites only the code that it was based on. If the stored
+//! draft is different code, for example after opening a link or using a second tab, that draft moves to the list of
+//! earlier drafts. The code that passed the test is also saved, and only that exact code is marked as passing.
+//! Homework has separate drafts for each student and handout.
 
 use super::{homework, source, words};
 use crate::host::{Host, storage, student};
@@ -13,15 +14,16 @@ use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-/// Code that is not the draft any more.
+/// Saved code that is no longer the current draft.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Earlier {
     pub(super) code: String,
-    /// When it was replaced, in ms since 1970; `None` for code that is kept only because it has passed.
+    /// When the draft was replaced, in ms since the Unix epoch. It is `None` for code that is kept only because it
+    /// passed the test.
     pub(super) replaced_ms: Option<f64>,
 }
 
-/// Whether the browser has refused the last draft.
+/// Whether the browser failed to store the latest draft.
 #[derive(Default)]
 struct Refused(Cell<bool>);
 
@@ -34,7 +36,8 @@ fn practice_key(exercise: Option<&Exercise>) -> &'static str {
     exercise.map_or("own", |exercise| exercise.id)
 }
 
-/// The storage key of an exercise; `None` while it is open as homework that is not the current student's.
+/// Returns an exercise's storage key, or `None` while it is open as homework that does not belong to the current
+/// student.
 fn key(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
     match host.read(homework::handout).filter(|_| exercise == host.read(homework::exercise)) {
         Some(handout) => student::is_working(host).then(|| homework_key(exercise, &handout)),
@@ -42,10 +45,10 @@ fn key(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
     }
 }
 
-/// The key under which the open code is saved, if it is saved. Code in an assigned lesson is not.
+/// Returns the storage key of the open code, or `None` if it is not saved as a draft, as in an assigned lesson.
 fn open_key(host: &Host) -> Option<String> {
     let is_lesson = host.read(|session| session.opened().handout.is_some() && session.opened().has_tasks());
-    // Code whose line `// exercise:` is being retyped still belongs to its exercise.
+    // The code still belongs to its exercise while its `// exercise:` line is being retyped.
     let exercise =
         host.read(|session| homework::exercise(session).or_else(|| exercise_of(session.opened().script()?)));
     key(host, exercise).filter(|_| !is_lesson && !host.is_embedded())
@@ -55,13 +58,13 @@ fn stored(key: &str) -> Option<String> {
     storage::draft(key).filter(|draft| !draft.trim().is_empty())
 }
 
-/// The draft of an exercise, or that of the student's own protocol.
+/// Returns the draft for an exercise, or for the student's own protocol if `exercise` is `None`.
 pub(super) fn of(host: &Host, exercise: Option<&Exercise>) -> Option<String> {
     stored(&key(host, exercise)?)
 }
 
-/// A student's draft for a handout. Earlier releases, whose handouts have no ID, saved homework as the practice draft.
-/// That draft is copied for the student who signed last.
+/// Returns a student's draft for a handout. Earlier releases, whose handouts have no ID, saved homework as the
+/// practice draft. That draft is copied for the last student who entered their name.
 pub(super) fn resume(exercise: Option<&Exercise>, handout: &Handout) -> Option<String> {
     let (key, practice) = (homework_key(exercise, handout), practice_key(exercise));
     stored(&key).or_else(|| {
@@ -75,19 +78,20 @@ pub(super) fn resume(exercise: Option<&Exercise>, handout: &Handout) -> Option<S
     })
 }
 
-/// The shared draft of an earlier release, if this student inherits it. Its author is unknown.
+/// Returns the draft that an earlier release shared between students, if this student inherits it. Its author is
+/// unknown.
 pub(super) fn shared(exercise: Option<&Exercise>, handout: &Handout) -> Option<String> {
     storage::legacy_student().filter(|name| handout.id.is_empty() && *name == handout.student)?;
     storage::shared_draft(practice_key(exercise)).filter(|draft| !draft.trim().is_empty())
 }
 
-/// The exercise and the student in a [`homework_key`]; `None` for a practice key.
+/// Extracts the exercise and the student from a [`homework_storage_key`]. Returns `None` for a practice key.
 fn exercise_and_student(key: &str) -> Option<(&str, &str)> {
     let (exercise, rest) = key.split_once('/')?;
     Some((exercise, rest.split_once('/')?.1))
 }
 
-/// The current student's drafts for other handouts of the open homework's exercise.
+/// Returns the current student's drafts for the same exercise in other handouts.
 pub(super) fn of_other_handouts(host: &Host, exercise: Option<&Exercise>) -> Vec<String> {
     let key = key(host, exercise).unwrap_or_default();
     let Some(own) = exercise_and_student(&key) else { return Vec::new() };
@@ -97,22 +101,22 @@ pub(super) fn of_other_handouts(host: &Host, exercise: Option<&Exercise>) -> Vec
     all.into_iter().filter(|code| Some(code) != draft.as_ref()).collect()
 }
 
-/// Whether this very code has passed the test of an exercise.
+/// Returns whether this exact code has passed an exercise's test.
 pub(super) fn has_passed(host: &Host, exercise: Option<&Exercise>, code: &str) -> bool {
     key(host, exercise).and_then(|key| storage::passed(&key)).is_some_and(|passed| passed == code)
 }
 
-/// Whether the browser has refused the last draft.
+/// Returns whether the browser failed to store the latest draft.
 pub(super) fn is_refused(host: &Host) -> bool {
     host.state::<Refused>().0.get()
 }
 
-/// The replaced drafts, the latest first.
+/// Returns the replaced drafts, newest first.
 fn replaced(name: &str) -> Vec<Earlier> {
     storage::earlier_drafts(name).and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default()
 }
 
-/// All that is kept beside the draft.
+/// Returns the replaced drafts and the last passing code, excluding the current draft.
 pub(super) fn earlier(host: &Host, exercise: Option<&Exercise>) -> Vec<Earlier> {
     let Some(key) = key(host, exercise) else { return Vec::new() };
     let (mut all, draft) = (replaced(&key), stored(&key));
@@ -122,12 +126,14 @@ pub(super) fn earlier(host: &Host, exercise: Option<&Exercise>) -> Vec<Earlier> 
     all
 }
 
-/// Makes code the draft, in place of the code that it was `made_from`. Returns whether the browser has stored it.
+/// Stores `code` as the draft, replacing the code that it was based on, `made_from`. Returns whether the browser
+/// stored it.
 fn store(name: &str, code: &str, made_from: Option<&str>) -> bool {
     if exercise_and_student(name).is_none() {
         storage::freeze_shared_draft(name);
     }
-    // The mark of an earlier release must not move on with the draft.
+    // Earlier releases stored only a flag for passing. Replace it with the code, so that it does not apply to the
+    // new draft.
     storage::passed(name).inspect(|passed| storage::keep_passed(name, passed));
     let mut all = replaced(name);
     let known = all.len();
@@ -146,7 +152,8 @@ fn store(name: &str, code: &str, made_from: Option<&str>) -> bool {
     storage::draft(name).is_some_and(|draft| draft == code)
 }
 
-/// Stores the open code, or says once that the browser does not.
+/// Saves the code in the editor as the student's draft. `made_from` is the code before the edit, which is
+/// overwritten without a backup. If saving fails repeatedly, the error is shown only once.
 fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
     let is_stored = open_key(host).map(|key| store(&key, &host.read(source), made_from));
     // Unedited code is starter code, or has a copy in the file or link that it came from.
@@ -159,12 +166,12 @@ fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
     }
 }
 
-/// Makes the open code the draft.
+/// Saves the open code as the draft.
 pub(super) fn keep(host: &Host) {
     keep_in_place_of(host, None);
 }
 
-/// Marks code that has passed the test of its exercise. If it is still open, it becomes the draft.
+/// Records that `code` passed its exercise's test. If that code is still open, it also becomes the draft.
 pub(super) fn keep_passed(host: &Host, exercise: &Exercise, code: &str) {
     if host.read(source) == code {
         keep(host);
@@ -179,24 +186,25 @@ pub(super) fn keep_passed(host: &Host, exercise: &Exercise, code: &str) {
     storage::keep_passed(&key, code);
 }
 
-/// Runs the open scenario with other code, or says why not. Returns whether it does.
+/// Sets the open scenario's script, or shows why that is not allowed. Returns whether the script was accepted.
 fn run(host: &Host, code: &str) -> bool {
     host.perform(Intent::SetScript(code.to_owned()));
     host.read(source) == code
 }
 
-/// Runs and keeps an edit of the open code. Returns whether it is taken.
+/// Runs and saves an edit of the open code. Returns whether the edit was accepted.
 pub(super) fn edit(host: &Host, code: &str) -> bool {
     let before = host.read(source);
     let is_taken = run(host, code);
-    // An attempt at a lesson's goal is kept with the lesson.
+    // An attempt at a lesson's goal is saved with the lesson, not as a draft.
     if is_taken && host.read(|session| session.goal().is_none()) {
         keep_in_place_of(host, Some(&before));
     }
     is_taken
 }
 
-/// Runs and keeps code that is no edit of the open one. Returns whether it is taken.
+/// Replaces the code in the editor with unrelated code, such as the starter code, then runs it and saves it as the
+/// draft. Returns whether the code was accepted.
 pub(super) fn replace(host: &Host, code: &str) -> bool {
     let is_taken = run(host, code);
     if is_taken {

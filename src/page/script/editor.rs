@@ -1,5 +1,5 @@
-//! Keeps the editor of `www/script/editor.js` in step with the session. There is one editor, which moves between the
-//! workbench and *Watch* with its cursor and its undo history.
+//! Keeps the code editor in `www/script/editor.js` in sync with the session. A single editor moves between the
+//! Details and Watch views, keeping its cursor and undo history.
 
 use super::{drafts, help, homework, lines, source, testing, words};
 use crate::host::{Host, PanelProps};
@@ -47,25 +47,25 @@ struct Options {
     help: Vec<(&'static str, &'static str)>,
 }
 
-/// The page's one editor, and whose code it shows.
+/// The page's single code editor, and the host and scenario whose code it shows.
 #[derive(Default)]
 struct Mounted {
     editor: OnceCell<Handle>,
-    /// The host whose code is in the editor. An embedded page has another one for each run.
+    /// The host whose code is in the editor. An embed creates a new host for each run.
     host: RefCell<Option<Host>>,
-    /// The opened scenario to which that code belongs.
+    /// The scenario that the editor's code belongs to.
     opened: RefCell<Weak<Scenario>>,
 }
 
 impl Mounted {
-    /// The host, unless it has opened something that the editor does not show.
+    /// Returns the host, or `None` if it has since opened a scenario that the editor does not show.
     fn host(&self) -> Option<Host> {
         let host = self.host.borrow().clone()?;
         host.read(|session| self.opened.borrow().ptr_eq(&Rc::downgrade(session.opened()))).then_some(host)
     }
 }
 
-/// The editor, once it is fetched.
+/// Returns the editor, or `None` until it has been downloaded.
 pub(super) fn handle(host: &Host) -> Option<Handle> {
     host.state::<Mounted>().editor.get().cloned()
 }
@@ -96,7 +96,8 @@ fn options(lang: Lang, fixed: bool) -> JsValue {
     serde_wasm_bindgen::to_value(&Options { label, completions, fixed, help }).unwrap_or_default()
 }
 
-/// Shows the session's code, and marks its lines once their run is on show.
+/// Shows the session's code in the editor. Once the run is computed, also highlights the faulty line and the line
+/// that caused the current step.
 fn follow(editor: &Handle, host: &Host) {
     let mounted = host.state::<Mounted>();
     mounted.host.replace(Some(host.clone()));
@@ -104,7 +105,8 @@ fn follow(editor: &Handle, host: &Host) {
     editor.set_source(&host.read(source), !mounted.opened.replace(opened.clone()).ptr_eq(&opened));
     let marks = host.read(|session| {
         let cause = lines::cause(session, host.sought());
-        // A run that is told rests at its steps; any other would make the code jump about.
+        // Scroll to the line only while paused or narrating, because continuous playback would make the code jump
+        // around.
         let follows = !session.playback().playing || session.playback().speed == Speed::Auto;
         session
             .computing()

@@ -1,9 +1,9 @@
-//! The node's interface, as the editor completes it and the panel lists it.
+//! Documentation of the JavaScript node API, for the editor's autocompletion and the help panel.
 
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
-/// Each signature with its help.
+/// Each API signature with its help text.
 pub(super) const INTERFACE: &[(&str, Text)] = &[
     ("start(node)", START),
     ("message(node, from, body)", MESSAGE),
@@ -32,7 +32,7 @@ pub(super) const INTERFACE: &[(&str, Text)] = &[
     ("op.to", OP_TO),
 ];
 
-/// The whole interface, folded.
+/// Renders the API reference as a collapsed section.
 pub(super) fn view(lang: Lang) -> Html {
     let entry = |(signature, help): &(&'static str, Text)| {
         html! { <><dt class="mono">{ *signature }</dt><dd>{ help.get(lang) }</dd></> }

@@ -1,4 +1,5 @@
-//! An exercise that a teacher has handed out. It stays homework while its failures and its drafts are opened.
+//! Homework is a programming exercise that a teacher has handed out. The handout stays attached when the student
+//! opens a failing run or another draft.
 
 use super::{drafts, editor, source, testing, ways, words};
 use crate::host::{Host, storage};
@@ -8,7 +9,7 @@ use quorate::model::Lang;
 use quorate::scenario::{Handout, Scenario};
 use quorate::session::{Action, Session};
 
-/// Whose homework is open, if any is.
+/// Returns the handout details of the open homework, or `None` if no homework is open.
 pub(crate) fn handout(session: &Session) -> Option<Handout> {
     session.opened().handout.clone().filter(|_| is_code(session.opened()))
 }
@@ -17,12 +18,13 @@ fn is_code(handout: &Scenario) -> bool {
     handout.script().is_some() && !handout.has_tasks()
 }
 
-/// Whether unsigned homework is open. It is read-only, because its code would belong to nobody.
+/// Returns whether the open homework has no student name yet. It is then read-only, because its code would belong
+/// to nobody.
 pub(super) fn needs_name(host: &Host) -> bool {
     !host.is_embedded() && host.read(handout).is_some_and(|handout| handout.student.is_empty())
 }
 
-/// A copy of any handout without its student's name and code.
+/// Returns a copy of any handout without the student's name and code.
 pub(crate) fn blank(copy: &Scenario, lang: Lang) -> Scenario {
     let unsigned = copy.signed("");
     if !is_code(copy) {
@@ -38,14 +40,14 @@ fn storage_key(copy: &Scenario) -> Option<String> {
     Some(drafts::homework_key(copy.script().and_then(exercise_of), handout))
 }
 
-/// Saves the teacher's code in a newly signed handout, so that [`blank`] can restore it.
+/// Saves the teacher's starter code when a student enters their name, so that [`blank_handout`] can restore it.
 pub(crate) fn keep_starter(copy: &Scenario) {
     if let Some((key, code)) = storage_key(copy).zip(copy.script()) {
         storage::keep_starter(&key, code);
     }
 }
 
-/// A newly signed handout with its student's draft, if there is one.
+/// Replaces the code in a student's new copy of a handout with their saved draft, if they have one.
 pub(crate) fn resumed(copy: Scenario, lang: Lang) -> Scenario {
     let exercise = copy.script().and_then(exercise_of);
     let handout = copy.handout.as_ref().filter(|_| is_code(&copy));
@@ -53,7 +55,7 @@ pub(crate) fn resumed(copy: Scenario, lang: Lang) -> Scenario {
     Scenario { id: String::new(), handout: copy.handout, ..ways::with_code(exercise, Some(draft), lang) }
 }
 
-/// Saves the open homework as its student's draft, unless they have one.
+/// Saves the open homework as the student's draft, unless they already have a draft.
 pub(crate) fn keep_first_draft(host: &Host) {
     if host.read(handout).is_some_and(|handout| drafts::resume(host.read(exercise), &handout).is_none()) {
         drafts::keep(host);
@@ -66,7 +68,8 @@ pub(crate) fn clear_traces(host: &Host) {
     editor::clear_history(host);
 }
 
-/// Keeps the student's name on a run that a search has derived from their code.
+/// Attaches the open homework's handout, with the student's name, to a scenario that a counterexample search
+/// derived from their code.
 pub(super) fn inherit(session: &Session, scenario: &mut Scenario) {
     let is_derived =
         scenario.id.is_empty() && is_code(scenario) && scenario.script() == session.scenario().script();
@@ -75,29 +78,31 @@ pub(super) fn inherit(session: &Session, scenario: &mut Scenario) {
     }
 }
 
-/// The exercise that is being worked on: the one that was set as homework, or else the one that the open code names.
+/// Returns the exercise assigned as homework, or else the exercise that the open code declares.
 pub(super) fn exercise(session: &Session) -> Option<&'static Exercise> {
     let set = handout(session).and(session.opened().script()).and_then(exercise_of);
     set.or_else(|| exercise_of(&source(session)))
 }
 
-/// Opens a scenario in place of the open one, as the same student's homework.
+/// Opens a scenario as part of the same student's homework.
 pub(super) fn open(host: &Host, scenario: Scenario) {
     host.act(Action::Open(Box::new(Scenario { handout: host.read(handout), ..scenario }), None));
 }
 
-/// The open code in the scenario of its exercise, as a student hands it in; `None` if no homework is open.
+/// Returns the scenario that the student hands in, which is the exercise with the open code. Returns `None` if no
+/// homework is open.
 pub(crate) fn work(host: &Host) -> Option<Scenario> {
     let handout = Some(host.read(handout)?);
     Some(Scenario { id: String::new(), handout, ..scenario_of(&host.read(source), host.lang()).ok()? })
 }
 
-/// Why the open code cannot be tested as homework, if that is so.
+/// Returns the reason why the open code cannot be tested as homework, if there is one.
 pub(super) fn objection(host: &Host) -> Option<String> {
     host.read(handout).and_then(|_| progress(host).err())
 }
 
-/// The title of the exercise and whether the open code has passed its test in this browser, or why that code does not count.
+/// Returns the exercise's title and whether the open code has passed its test in this browser. Returns an error
+/// message if the code does not declare that exercise.
 pub(crate) fn progress(host: &Host) -> Result<(String, bool), String> {
     let (code, lang) = (host.read(source), host.lang());
     let exercise = host.read(exercise).ok_or(words::NO_EXERCISE.get(lang))?;

@@ -1,7 +1,7 @@
-//! A node of one's own, in JavaScript: its editor, the course, and the tests.
+//! The interface for user-written JavaScript nodes: the code editor, the exercises and their tests.
 //!
-//! The panel, the editor and the interpreter are fetched when the first script is opened. No scenario that [`waits`] may
-//! be run before [`fetch`] has succeeded.
+//! The panel, the editor and the interpreter are downloaded when the first script is opened. If
+//! [`awaits_interpreter`] is true for a scenario, it must not be run until [`load_script_support`] has succeeded.
 
 quorate::model::translations!(crate::script);
 
@@ -30,7 +30,7 @@ use wasm_bindgen_futures::spawn_local;
 pub(crate) use ways::{adopt, cards, open_code};
 use yew::prelude::*;
 
-/// The functions that are fetched with the first script.
+/// The functions that are loaded when the first script is opened.
 struct Scripting {
     panel: fn(PanelProps) -> Html,
 }
@@ -39,7 +39,8 @@ impl Functions for Scripting {
     const TABLE: &'static Self = &Self { panel: |props| html! { <panel::Panel ..props /> } };
 }
 
-/// Filled once the interpreter is there too.
+/// The code panel's entry points, which are registered once both its wasm file and the JavaScript interpreter have
+/// loaded.
 static SCRIPTING: Late<Scripting> = Late::empty();
 
 later! {
@@ -50,23 +51,23 @@ later! {
     }
 }
 
-/// Whether a scenario cannot be run yet.
+/// Returns whether a scenario has a script and script support is not loaded yet.
 pub(crate) fn waits(scenario: &Scenario) -> bool {
     scenario.has_script() && SCRIPTING.filled().is_none()
 }
 
-/// Fetches what scripts need, or says that it could not.
+/// Downloads the interpreter and the wasm part for scripts. Returns an error message on failure.
 pub(crate) async fn fetch() -> Result<(), Text> {
     interpreter::load().await.map_err(|()| NO_INTERPRETER)?;
     parts::fetch(part).await.map_err(|_| NO_INTERPRETER)
 }
 
-/// Fetches what scripts need, and goes on unless something else has been opened meanwhile.
+/// Loads script support and calls `then`, unless another scenario has been opened meanwhile.
 pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
     fetch_then(host, NO_INTERPRETER, Box::new(then));
 }
 
-/// Says `why` a script is not open, with a button that fetches what it needs again and then continues.
+/// Shows the error `why`, with a button that retries the download and calls `then` on success.
 pub(crate) fn offer_retry(host: &Host, why: Text, then: Box<dyn FnOnce(&Host)>) {
     let (retrying, then) = (host.clone(), Cell::new(Some(then)));
     let retry = move |()| then.take().into_iter().for_each(|then| fetch_then(&retrying, why, then));
@@ -89,7 +90,8 @@ fn fetch_then(host: &Host, failure: Text, then: Box<dyn FnOnce(&Host)>) {
     });
 }
 
-/// Carries out an intent. One that opens the first script waits for the interpreter.
+/// Performs a user command on the session. A command that opens the first script is deferred until the JavaScript
+/// interpreter has loaded.
 pub(crate) fn perform(host: &Host, session: &mut Session, mut intent: Intent) -> Result<(), Refusal> {
     if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if waits(scenario)) {
         when_ready(host, |host| host.perform(intent));
@@ -101,13 +103,13 @@ pub(crate) fn perform(host: &Host, session: &mut Session, mut intent: Intent) ->
     session.perform(intent)
 }
 
-/// The panel with the code, if the lab with the focus runs a script.
+/// Renders the code panel if the focused run uses a script.
 pub(crate) fn view(props: PanelProps) -> Option<Html> {
     let has_code = props.host.read(|session| session.focused().scenario().script().is_some());
     SCRIPTING.filled().filter(|_| has_code).map(|scripting| (scripting.panel)(props))
 }
 
-/// The body of a message that a script has sent.
+/// Renders the body of a message sent by a script.
 pub(crate) fn body(message: &Fact, lang: Lang) -> Option<Html> {
     let body = message.quote()?;
     Some(
@@ -115,12 +117,12 @@ pub(crate) fn body(message: &Fact, lang: Lang) -> Option<Html> {
     )
 }
 
-/// The code of the lab with the focus.
+/// Returns the source code of the focused run's script.
 fn source(session: &Session) -> String {
     session.focused().scenario().script().unwrap_or_default().to_owned()
 }
 
-/// A click handler that acts on the host.
+/// Returns a click handler that calls `act` with the host.
 fn click(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| act(&host))

@@ -1,4 +1,4 @@
-//! The panel with the code: the task above the editor, and below it what went wrong.
+//! The code panel, with the task description above the editor, and errors and test results below it.
 
 use super::editor::{self, Editor};
 use super::{click, course, drafts, help, homework, source, testing, words};
@@ -45,7 +45,7 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// A click handler that downloads the code.
+/// Returns a click handler that downloads the code.
 fn save(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent> {
     click(host, move |host| {
         let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
@@ -53,7 +53,7 @@ fn save(host: &Host, exercise: Option<&'static Exercise>) -> Callback<MouseEvent
     })
 }
 
-/// The buttons that open, save and share code.
+/// Renders the buttons that open, save and share code.
 fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
     let save = save(host, exercise);
     let (share, host) = (host.shows(Shown::Share), host.clone());
@@ -62,7 +62,7 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
         if let Some(files) = input.files() {
             host.open_files(&files);
         }
-        // The same file may be opened again, after a change in another editor.
+        // Clear the input, so that the same file can be reopened after it is changed in another editor.
         input.set_value("");
     });
     let button = |name: &'static str, mark, onclick: Callback<MouseEvent>| {
@@ -80,7 +80,7 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
     }
 }
 
-/// Why a node was stopped, with a way to the line.
+/// Renders the error that stopped a node, with a button that jumps to its line.
 fn defect(host: &Host, lang: Lang) -> Option<Html> {
     let (line, why) = host.read(|session| {
         quorate::script::defect(session.run())

@@ -1,4 +1,4 @@
-//! Judges the run in which a test has failed, after its code was changed.
+//! Checks whether the failing run of a test still fails after the user has changed the code.
 
 use super::words;
 use crate::host::Host;
@@ -12,23 +12,24 @@ use quorate::sim::Progress;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-/// Why a run without a violation has failed.
+/// Why a test run failed even though no safety property was violated.
 #[derive(Clone, Copy)]
 enum Cause {
-    /// A read or a write of an exercise was refused.
+    /// A read or write in an exercise was rejected.
     Refusal,
-    /// A reply contradicted the decision.
+    /// A reply to a client contradicted the decided value.
     Reply,
-    /// The claim with this index was the first to be false.
+    /// One of the scenario's assertions failed. Holds the index of the first that did.
     Claim(usize),
 }
 
-/// A failed run, and its cause.
+/// Caches the cause of the failure for the most recently analysed scenario.
 #[derive(Default)]
 struct Unmet(RefCell<(Weak<Scenario>, Option<Cause>)>);
 
-/// What has become of the opened failure, in a sentence with its class. `None` if it is another run by now, is still
-/// being computed, or does not tell. `check` names the exercise's check that has failed.
+/// Returns a sentence and a CSS class that say whether the opened failure still occurs with the new code. Returns
+/// `None` unless only the code has changed and the run is complete and conclusive. `check` is the name of the
+/// exercise check that failed.
 pub(super) fn verdict(
     host: &Host,
     session: &Session,
@@ -55,12 +56,12 @@ pub(super) fn verdict(
         return Some(fails(why));
     }
     let unmet = match cause(host, failed, check.is_some())? {
-        // The run ends with the refusal, too soon for its claims.
+        // The run ends at the rejected request, which is too early to check its claims.
         Cause::Refusal => return Some((words::NONE_REFUSED.get(lang).to_owned(), "good")),
         Cause::Reply => return Some((words::REPLIES_MATCH.get(lang).to_owned(), "good")),
         Cause::Claim(index) => index,
     };
-    // Other code has other numbers for its roles. A claim about one that it lacks is left out.
+    // Different code numbers its roles differently. Claims about a role that the new code lacks are dropped.
     let claims = failed.with_script(scenario.script()?).ok()?.claims;
     let mut due = claims.iter().filter(|claim| claim.by.is_none_or(|by| by <= run.end()));
     let kept = claims.get(unmet).filter(|_| claims.len() == failed.claims.len())?.check(run);

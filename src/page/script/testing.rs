@@ -17,10 +17,10 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
-/// The most checks that are listed whether they have passed or not.
+/// If a test has more checks than this, only the failed checks are listed.
 const LISTED_MAX: usize = 5;
 
-/// A test with its latest state.
+/// A test of the user's code, and its progress.
 #[derive(Clone)]
 struct Tested {
     scenario: Rc<Scenario>,
@@ -30,11 +30,11 @@ struct Tested {
     stands: Stands,
 }
 
-/// The tests of the page. They outlive the panel, which is made anew when the mode changes.
+/// The page's test state. It outlives the panel, which is recreated when the mode changes.
 #[derive(Default)]
 struct Tests {
     last: RefCell<Option<Tested>>,
-    /// The failure that was opened last, and the scenario that was tested.
+    /// The most recently opened failing scenario, and the scenario whose test produced it.
     played: RefCell<Option<(Weak<Scenario>, Rc<Scenario>)>>,
     job: RefCell<Option<Job>>,
 }
@@ -52,7 +52,7 @@ pub(super) fn clear(host: &Host) {
 }
 
 impl Tested {
-    /// The last test, if it is of the open exercise.
+    /// Returns the last test if it belongs to the open exercise.
     fn of(host: &Host) -> Option<Self> {
         let open = ways::place_of(exercise_of(&host.read(source)));
         last(host).filter(|test| ways::place_of(test.exercise) == open)
@@ -62,7 +62,7 @@ impl Tested {
         self.report.as_ref().map_or(&[], |report| &report.checks)
     }
 
-    /// The document of the smallest failing run.
+    /// Returns the scenario JSON of the smallest failing run.
     fn failure(&self) -> Option<&str> {
         Some(&self.report.as_ref()?.failure.as_ref()?.document)
     }
@@ -80,7 +80,7 @@ impl Tested {
         exercise.solution(Lang::En).script().is_some_and(|code| statements(code).eq(statements(&self.code)))
     }
 
-    /// The state in a sentence, and its class.
+    /// Returns a sentence that describes the test's status, and its CSS class.
     fn verdict(&self, lang: Lang) -> (String, &'static str) {
         let report = self.report.as_deref();
         let (text, class) = match (self.stands, report.and_then(|report| report.failure.as_ref())) {
@@ -103,7 +103,8 @@ impl Tested {
     }
 }
 
-/// Whether the code can be tested. A lesson's goal is its own test, and a failure would replace the lesson.
+/// Whether the code can be tested. Testing is disabled in a lesson with goals, because the goals already check the
+/// code and opening a failing run would replace the lesson.
 pub(super) fn is_offered(session: &Session) -> bool {
     session.may_edit("script") && session.origin().goals().next().is_none()
 }
@@ -170,13 +171,14 @@ fn finish(host: &Host, report: TestReport) {
     }
 }
 
-/// If a failure is open: the scenario whose test has found it.
+/// Returns the scenario that was being tested when the open failing run was found, or `None` if no failing run is open.
 fn before_failure(host: &Host) -> Option<Rc<Scenario>> {
     let (failure, tested) = host.state::<Tests>().played.borrow().clone()?;
     host.read(|session| failure.ptr_eq(&Rc::downgrade(session.opened()))).then_some(tested)
 }
 
-/// Plays the failure of a test. Its document holds the tested code, so it must not replace what was typed since.
+/// Plays a test's failing run. Does nothing if the code has been edited since, because the run contains the tested
+/// code and would overwrite the edits.
 fn play_failure(host: &Host, test: &Tested) {
     let Some(document) = test.failure().filter(|_| host.read(source) == *test.code) else { return };
     let lang = host.lang();
@@ -192,11 +194,12 @@ fn play_failure(host: &Host, test: &Tested) {
     let opened = host.read(|session| Rc::downgrade(session.opened()));
     host.state::<Tests>().played.replace(Some((opened, Rc::clone(&test.scenario))));
     dom::focus_soon("go-on".to_owned());
-    // On a phone, the picture is above the code.
+    // On a phone, the diagram is above the code.
     dom::find(".page").inspect(|page| page.set_scroll_top(0));
 }
 
-/// *Test*, or *Cancel* during a test. It stays one element, so that it keeps the focus.
+/// Renders the *Test* button, which becomes *Cancel* during a test. Both use the same element so that it keeps the
+/// focus.
 pub(super) fn button(host: &Host, lang: Lang) -> Html {
     let (name, mark, onclick) = match Tested::of(host).filter(|test| test.stands == Stands::Going) {
         Some(_) => (CANCEL, Icon::Close, click(host, |host| update(host, Stands::Cancelled, None))),
@@ -205,7 +208,7 @@ pub(super) fn button(host: &Host, lang: Lang) -> Html {
     html! { <button class="btn primary" type="button" title={words::TEST_HELP.get(lang)} {onclick}>{ icon(mark) }{ name.get(lang) }</button> }
 }
 
-/// The progress or the result of the last test.
+/// Renders the progress or result of the last test.
 pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let test = Tested::of(host)?;
     let is_current = host.read(source) == *test.code;
@@ -218,7 +221,7 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let (lead, rest) = verdict.split_at(quorate::tell::first_sentence(&verdict).len());
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);
     let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));
-    // Somebody who mends the code needs the room more than the checks that have passed.
+    // Hide the passed checks while the user fixes the code, to leave more room for the editor.
     let (all, is_short) = (test.checks(), test.checks().len() <= LISTED_MAX);
     let checks =
         all.iter().filter(|check| is_current && is_short || !is_rerun && check.passed == Some(false));
@@ -241,7 +244,8 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     })
 }
 
-/// A button that moves the cursor to the line of the wrong step. The panel has its own button for a defect.
+/// Renders a button that moves the cursor to the script line that caused the test to fail. Returns `None` if a
+/// script error stopped a node, because the panel has a separate button for that.
 fn line_button(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
     let has_defect = host.read(|session| quorate::script::defect(session.run()).is_some());
     let line = test.report.as_ref()?.failure.as_ref()?.line.filter(|_| !has_defect)?;
@@ -260,7 +264,7 @@ fn check(check: &Check, lang: Lang) -> Html {
     html! { <li {class}><span role="img" aria-label={said.get(lang)}>{ icon(mark) }</span>{ check.name.get(lang).to_owned() }</li> }
 }
 
-/// The button after a test: to its failure, or to the next exercise.
+/// Renders the button shown after a test, which plays the failure, submits the code or opens the next exercise.
 fn onward(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
     let (name, onclick) = if test.failure().is_some() {
         let test = test.clone();

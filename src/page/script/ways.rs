@@ -1,4 +1,4 @@
-//! The ways to one's own code: from the catalogue and the menu of protocols.
+//! Opens exercises and the user's own code, from the gallery, the protocol menu or a file.
 
 use super::{click, drafts, homework, when_ready, words};
 use crate::controls::icons::{Icon, icon};
@@ -11,7 +11,7 @@ use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent};
 use yew::prelude::*;
 
-/// The exercises in their order, and then the user's own protocol, which is `None`.
+/// Returns the exercises in order, followed by `None` for the user's own protocol.
 pub(super) fn all() -> impl Iterator<Item = Option<&'static Exercise>> {
     EXERCISES.iter().map(Some).chain([None])
 }
@@ -29,12 +29,12 @@ pub(super) fn title(exercise: Option<&Exercise>, lang: Lang) -> String {
     }
 }
 
-/// Whether the draft has passed the test.
+/// Whether the student's saved draft for an exercise has passed that exercise's test.
 pub(super) fn is_passed(host: &Host, exercise: Option<&Exercise>) -> bool {
     drafts::of(host, exercise).is_some_and(|draft| drafts::has_passed(host, exercise, &draft))
 }
 
-/// The scenario with which an exercise begins.
+/// Returns the initial scenario of an exercise.
 pub(super) fn skeleton(exercise: Option<&Exercise>, lang: Lang) -> Scenario {
     exercise.map_or_else(|| example(lang), |exercise| exercise.skeleton(lang))
 }
@@ -44,12 +44,12 @@ pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
     open_with(host, exercise, drafts::of(host, exercise));
 }
 
-/// Opens the scenario of an exercise, with this code if there is any.
+/// Opens an exercise's scenario, using `code` if it is given.
 pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
     open_scenario(host, exercise, with_code(exercise, code, host.lang()));
 }
 
-/// The scenario of an exercise, with this code if there is any.
+/// Returns an exercise's scenario, using `code` if it is given.
 pub(super) fn with_code(exercise: Option<&Exercise>, code: Option<String>, lang: Lang) -> Scenario {
     let skeleton = skeleton(exercise, lang);
     let code = code.map(|code| match exercise.filter(|_| exercise_of(&code).is_none()) {
@@ -60,7 +60,8 @@ pub(super) fn with_code(exercise: Option<&Exercise>, code: Option<String>, lang:
     own.unwrap_or(skeleton)
 }
 
-/// Opens a scenario with code for an exercise. Homework goes on if that is its exercise.
+/// Opens a scenario that contains code for an exercise. The current homework stays active if it is for the same
+/// exercise.
 fn open_scenario(host: &Host, exercise: Option<&Exercise>, scenario: Scenario) {
     if exercise.is_some() && exercise == host.read(homework::exercise) {
         homework::open(host, scenario);
@@ -69,7 +70,7 @@ fn open_scenario(host: &Host, exercise: Option<&Exercise>, scenario: Scenario) {
     }
 }
 
-/// Shows an exercise beside its picture alone, and other code in the workbench.
+/// Shows and focuses the code editor. An exercise is shown with just its diagram, and other code in the Details view.
 fn show_code(host: &Host) {
     if host.read(|session| is_exercise(session.scenario())) {
         host.watch();
@@ -115,7 +116,7 @@ pub(crate) fn adopt(host: &Host) {
     });
 }
 
-/// The course, for the gallery.
+/// Renders the gallery cards of the exercises.
 pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
     let card = |exercise| {
         let on_close = on_close.clone();

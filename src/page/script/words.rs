@@ -1,4 +1,4 @@
-//! The texts around the editor.
+//! Interface text for the code editor and its panel.
 
 crate::words::words! {
     WRITE: "Write your own node";

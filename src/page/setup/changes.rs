@@ -1,5 +1,5 @@
-//! Changes of weights and thresholds during the run: by hand in all configurations at once, or through the
-//! log.
+//! The editor for changes of weights and thresholds during a run. A change is applied either manually, on all nodes
+//! at once, or through the log.
 
 use super::{PartProps, fold};
 use crate::controls::icons::{Icon, icon};
@@ -53,7 +53,7 @@ pub(super) fn Changes(props: &PartProps) -> Html {
 struct ChangeProps {
     part: PartProps,
     place: usize,
-    /// Whether the protocol can change its rule through the log.
+    /// Whether the protocol can change its quorum rule through its log.
     reconfigures: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The clients.
+//! The section of the setup panel that edits the clients.
 
 use super::{PartProps, fold};
 use crate::controls::icons::{Icon, icon};
@@ -10,7 +10,7 @@ use quorate::session::{Action, Edit};
 use quorate::sim::{Asks, ClientPlan, Pace};
 use yew::prelude::*;
 
-/// The end of the sliders for pauses, rates and retries, in µs, unless a greater value is set.
+/// The upper bound of the sliders for pauses, rates and retries, in µs, unless the current value is larger.
 const SLIDER_MOST: u64 = 2_000_000;
 
 #[component]
@@ -46,7 +46,7 @@ struct ClientProps {
     place: usize,
 }
 
-/// The settings of a client. A component, so that nothing is worked out while the section is closed.
+/// The form for one client's settings. It is a component so that nothing is computed while the section is collapsed.
 #[component]
 fn Client(props: &ClientProps) -> Html {
     let ClientProps { part: props, place } = props;
@@ -251,7 +251,7 @@ fn retry(sender: &Sender, plan: &ClientPlan, lang: quorate::model::Lang, label: 
     )
 }
 
-/// Changes a client in the list.
+/// Edits or removes one of the scenario's clients.
 #[derive(Clone)]
 struct Sender {
     props: PartProps,

@@ -1,4 +1,5 @@
-//! The settings that decide a run where votes alone do not. They stand with the votes.
+//! Controls for the settings that determine a run's outcome when votes alone do not. They are shown next to the
+//! votes bar.
 
 use super::{PartProps, row, settings, systems};
 use crate::controls::stepper::stepper;
@@ -11,7 +12,8 @@ use quorate::sim::Plan;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The choice of the quorum system if there is one, or else the protocol's deciding settings.
+/// Renders the quorum system picker if the scenario uses a quorum system, or else controls for the protocol
+/// settings that most affect the run's outcome.
 pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
     let host = &panel.host;
     let (scenario, promotes) =
@@ -25,7 +27,7 @@ pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
             html! { <>if may_edit("quorums") { <systems::Pick ..part.clone() /> }<systems::Drawn ..part /></> },
         );
     }
-    // Where there are votes, the details list them among the other settings.
+    // For protocols with votes, the Details view lists these settings among the others.
     let ids =
         part.scenario.0.deciding_settings().filter(|_| may_edit("settings") && (promotes || host.is_told()));
     let mut own = ids.filter_map(|id| entry.spec.settings.iter().find(|setting| setting.id == id));
@@ -36,7 +38,7 @@ pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
     Some(html! { <><div class="votes-settings">{ for controls }</div>{ outlook(&part) }</> })
 }
 
-/// The control of a setting. A number counts replicas here, so it has two buttons.
+/// Renders a setting's control. Numeric settings count replicas here, so they get plus and minus buttons.
 fn control(part: &PartProps, setting: &'static Setting) -> Html {
     let (scenario, lang, host) = (&part.scenario.0, part.lang, part.host.clone());
     let (SettingKind::Number { least, most, .. }, Some(SettingValue::Number(now))) =
@@ -50,14 +52,14 @@ fn control(part: &PartProps, setting: &'static Setting) -> Html {
     row(name, "", stepper(now, least..=most, names, &on_step))
 }
 
-/// Says whether an acknowledged write can be lost.
+/// Renders a note that says whether an acknowledged write can be lost.
 fn outlook(part: &PartProps) -> Html {
     let (scenario, lang, host) = (&part.scenario.0, part.lang, part.host.clone());
     let never = scenario.entry.unpromised(WRITES_KEPT).map(|known| known.why);
     let unmet = |plan: &Plan| scenario.entry.unmet(WRITES_KEPT, plan, &scenario.settings);
     let plan = scenario.plan();
     let why = never.or_else(|| unmet(&plan));
-    // A fault that voids the promise need not be able to lose a write: every server may hold each.
+    // A fault that voids the guarantee cannot necessarily lose a write, because every server may hold every write.
     let is_lost =
         |session: &Session| session.run().violations().iter().any(|one| one.property.id == WRITES_KEPT);
     let can_lose =
@@ -72,7 +74,8 @@ fn outlook(part: &PartProps) -> Html {
         }
         _ => ("", words::KEPT_UNLESS_UNPLUGGED.get(lang).to_owned()),
     };
-    // The failure is another scenario, which a goal or an embed may not allow. A run that has one needs no other.
+    // Showing a failure opens another scenario, which a goal or an embed may forbid. It is unnecessary if this run
+    // already has a violation.
     let is_wanted = |session: &Session| session.may_rename() && session.run().violations().is_empty();
     let show = (why.is_some() && host.read(is_wanted)).then(|| {
         html! { <button class="btn primary" type="button" onclick={move |_| host.show_failure()}>{ words::SHOW_BREAK.get(lang) }</button> }

@@ -15,7 +15,7 @@ pub(crate) struct DelayEditorProps {
     pub(crate) label: AttrValue,
     pub(crate) delay: Delay,
     pub(crate) lang: Lang,
-    /// Called with the new distribution and the number of the gesture.
+    /// Called with the new distribution and the ID of the drag gesture, if any.
     pub(crate) on_change: Callback<(Delay, Option<u32>)>,
 }
 
@@ -29,10 +29,11 @@ const LAWS: [quorate::model::Text; 8] = [
     words::EMPIRICAL,
     words::MIXED,
 ];
-/// The number of distributions that are always offered.
+/// The number of delay distributions at the start of `DISTRIBUTION_NAMES` that the menu always offers. The others
+/// appear only while in use.
 const OFFERED: usize = 6;
 
-/// The end of the sliders, in µs, unless a longer time is set.
+/// The upper bound of the sliders, in µs, unless the current value is larger.
 const SLIDER_MOST: u64 = 500_000;
 
 #[component]
@@ -222,7 +223,7 @@ fn typical(delay: &Delay) -> f64 {
     }
 }
 
-/// Another distribution with about the same typical delay.
+/// Returns the distribution with the given menu index, scaled to about the same typical value as `delay`.
 fn changed_law(delay: &Delay, place: usize) -> Delay {
     // Without a delay there would be no spread to show.
     let us = typical(delay).max(1_000.0);

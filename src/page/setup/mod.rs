@@ -1,4 +1,4 @@
-//! The panel at the left-hand side: everything that determines a run.
+//! The setup panel on the left, which edits everything that determines a run.
 
 pub(crate) mod recording;
 
@@ -28,13 +28,13 @@ use quorate::verdict::Finding;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of a part of the panel. It is rendered again only if the scenario changes.
+/// The props shared by the panel's sections. A section is rendered again only if the scenario changes.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PartProps {
     pub(crate) host: Host,
     pub(crate) scenario: ByAddress,
     pub(crate) lang: Lang,
-    /// The worst failure of the run, for the verdict on the rule.
+    /// The run's worst failure, which is used in the verdict on the quorum rule.
     #[prop_or_default]
     pub(crate) trouble: Option<Finding>,
 }
@@ -42,7 +42,7 @@ pub(crate) struct PartProps {
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SetupProps {
     pub(crate) panel: PanelProps,
-    /// The bar of the votes.
+    /// The rendered bar that shows the nodes' voting weights and the quorum threshold.
     pub(crate) votes: Html,
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn Setup(SetupProps { panel: props, votes }: &SetupProps) -> Html {
     let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
     let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
     let trouble = props.host.read(|session| session.focused().verdict().failure());
-    // For a reader with a goal, the panel scrolls to the first part that the goal allows to be changed.
+    // While a goal is active, scroll to the first section that the goal lets the user edit.
     let goal = props.host.read(|session| {
         let fields = |goal: &Goal| goal.solution.fields().map(str::to_owned).collect::<Vec<_>>();
         session.trial().map(|(goal, trial)| (trial.beat, fields(goal)))
@@ -86,7 +86,7 @@ pub(crate) fn Setup(SetupProps { panel: props, votes }: &SetupProps) -> Html {
     }
 }
 
-/// The id of the first part that the reader's goal allows to be changed.
+/// The DOM ID of the first section that the active goal lets the user edit.
 const MAY_CHANGE: &str = "may-change";
 
 #[derive(Clone, PartialEq, Properties)]
@@ -97,7 +97,7 @@ struct FoldProps {
     children: Html,
 }
 
-/// A part that can be folded. Its content is created when it is first opened.
+/// A collapsible section. Its content is created when it is first expanded.
 #[component]
 fn Fold(props: &FoldProps) -> Html {
     let was_opened = use_state_eq(|| props.open);
@@ -113,12 +113,12 @@ fn Fold(props: &FoldProps) -> Html {
     }
 }
 
-/// A part that can be folded; `extra` stands at the end of its heading.
+/// Renders a collapsible section, with `extra` at the end of its heading.
 pub(crate) fn fold(title: &str, open: bool, extra: Html, body: Html) -> Html {
     html! { <Fold title={title.to_owned()} {open} {extra}>{ body }</Fold> }
 }
 
-/// A row with a label, the value in words, and the control that sets it.
+/// Renders a row with a label, a formatted value and the control that sets the value.
 pub(crate) fn row(label: impl Into<AttrValue>, value: impl Into<AttrValue>, control: Html) -> Html {
     html! {
         <div class="row">

@@ -7,7 +7,7 @@ use quorate::session::{Action, Edit};
 use quorate::sim::{Delay, Network as Links};
 use yew::prelude::*;
 
-/// The end of the sliders for loss and duplication, in hundredths of a percent.
+/// The upper bound of the loss and duplication sliders, in hundredths of a percent.
 const SHARE_MOST: u64 = 10_000;
 
 #[component]

@@ -44,7 +44,7 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
         [texts::BESIDE_NONE, texts::BESIDE_FORK].map(|text| text.get(lang).into()).to_vec();
     others.extend(names.iter().cloned());
     names.push(OWN_NODE.get(lang).into());
-    // A script beside the first protocol comes from a document.
+    // A script can be the second protocol only if a scenario file specifies it.
     others.extend(
         beside
             .filter(|(entry, is_fork)| !is_fork && !PROTOCOLS.iter().any(|known| known == *entry))

@@ -17,14 +17,15 @@ use std::rc::Rc;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// The number of bytes that are read in one task.
+/// The number of bytes of a recording file that are parsed before yielding to the browser.
 const PIECE: usize = 128 << 10;
-/// The size from which reading is announced, in bytes.
+/// The file size in bytes above which a loading notice is shown.
 const LARGE: f64 = 4e6;
-/// The most names of a kind that are listed, and the most characters of each.
+/// The maximum number of client, key or value names listed for a recording. It also limits the number of characters
+/// shown per name.
 const LISTED: usize = 200;
 
-/// The functions of a [`Reader`].
+/// The lazily loaded functions with which a [`Reader`] parses the recording of a real cluster.
 struct Reading {
     feed: fn(&mut Reader, &[u8]) -> Result<(), BadHistory>,
     finish: fn(Reader) -> Result<Scenario, BadHistory>,
@@ -98,7 +99,7 @@ pub(crate) fn About(props: &PartProps) -> Html {
     }
 }
 
-/// The names of one kind, each beside the name that the page shows.
+/// Renders a recording's client, key or value names, each next to the short name that the page uses for it.
 fn listed(title: Text, all: &Texts, shown: fn(u32) -> String, lang: Lang) -> Html {
     let rows = (0..LISTED as u32).map_while(|number| Some(row(shown(number), all.get(number)?)));
     let more = all.len().saturating_sub(LISTED);
@@ -115,7 +116,7 @@ fn row(shown: String, name: &str) -> Html {
     html! { <div class="field"><dt>{ shown }</dt><dd>{ name.chars().take(LISTED).collect::<String>() }</dd></div> }
 }
 
-/// The faults of the open recording; a click goes to the beginning of one.
+/// The list of faults in the open recording. Clicking a fault seeks to its start.
 #[component]
 pub(crate) fn Faults(props: &PanelProps) -> Html {
     let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);

@@ -1,4 +1,4 @@
-//! The length of the run, and its seed.
+//! The section of the setup panel that edits the run's duration and seed.
 
 use super::{PartProps, fold, row};
 use crate::controls::icons::{Icon, icon};
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The greatest seed that a number input represents exactly.
 const SEED_MOST: f64 = 9_007_199_254_740_991.0;
-/// The end of the length slider in µs, unless the run is longer.
+/// The upper bound of the duration slider in µs, unless the run is longer.
 const SLIDER_MOST: u64 = 60_000_000;
 
 #[component]

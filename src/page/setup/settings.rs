@@ -21,7 +21,7 @@ pub(super) fn Switches(props: &PartProps) -> Html {
 fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
     let (scenario, promotes) =
         (&props.scenario.0, props.host.read(|session| session.focused().layout().promotes));
-    // These stand in the place of the votes.
+    // These settings are already shown in place of the votes bar.
     let is_above = |id: &str| promotes && scenario.deciding_settings().any(|own| own == id);
     let settings =
         scenario.spec().settings.iter().filter(|setting| setting.group == group && !is_above(setting.id));
@@ -34,7 +34,7 @@ fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
     fold(title, true, Html::default(), html! { <div>{ for rows }</div> })
 }
 
-/// Returns a function that sets a setting as a parameter, with a gesture, and shows its strip.
+/// Returns a function that takes a value and a gesture ID, changes the setting and shows its outcome bar.
 pub(super) fn setter(props: &PartProps, setting: &Setting) -> impl Fn(u64, Option<u32>) + use<> {
     let index = props.scenario.0.spec().settings.iter().position(|own| own.id == setting.id);
     let (host, parameter) = (props.host.clone(), Parameter::Setting(index.unwrap_or(usize::MAX)));

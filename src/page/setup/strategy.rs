@@ -1,4 +1,4 @@
-//! The best strategy of the run's quorums: how often each quorum is asked, and the share of each node.
+//! Shows the optimal quorum selection strategy: how often each quorum is used, and the resulting load on each node.
 
 use super::PartProps;
 use super::systems::{arranged, bare};
@@ -52,7 +52,7 @@ pub(super) fn Strategy(props: &PartProps) -> Html {
     }
 }
 
-/// A row with a whole number from 0 to `max`.
+/// Renders a row with an input for an integer from 0 to `max`.
 fn number(label: String, value: &UseStateHandle<f64>, max: f64) -> Html {
     let setter = value.setter();
     let on_change = Callback::from(move |value: Option<f64>| setter.set(value.unwrap_or(0.0).round()));

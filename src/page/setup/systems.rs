@@ -1,4 +1,5 @@
-//! Quorum systems that are no votes: a choice of well-known ones with what they cost, and rules of one's own.
+//! Controls for quorum systems other than weighted voting. The user can compare the costs of well-known systems or
+//! write custom rules.
 
 use super::strategy::Strategy;
 use super::{PartProps, fold};
@@ -16,7 +17,7 @@ use quorate::task::{self, Cost, Order, Report, SystemsOrder};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The name of a system; `None` stands for votes.
+/// Returns the name of a quorum system, where `None` means weighted voting.
 fn name(system: Option<&System>, lang: Lang) -> String {
     let sum = |list: &[usize]| list.iter().map(usize::to_string).collect::<Vec<_>>().join(" + ");
     let (text, a, b) = match system {
@@ -39,7 +40,7 @@ fn name(system: Option<&System>, lang: Lang) -> String {
     say(text, lang, &[("a", &a), ("b", &b)])
 }
 
-/// The description of a system's quorums.
+/// Returns a description of which sets of nodes form a quorum in a well-known quorum system.
 const fn rule(system: &System) -> Text {
     match system {
         System::Grid { .. } => words::RULE_GRID,
@@ -52,13 +53,14 @@ const fn rule(system: &System) -> Text {
     }
 }
 
-/// Nodes in the rows and groups of their system.
+/// Renders nodes in the rows and groups of their quorum system.
 pub(super) fn arranged(rows: &[Vec<NodeSet>], node: &dyn Fn(NodeId) -> Html) -> Html {
     let group = |group: &NodeSet| html! { <span class="quorum-group">{ for group.iter().map(node) }</span> };
     rows.iter().map(|row| html! { <div class="quorum-row">{ for row.iter().map(group) }</div> }).collect()
 }
 
-/// The part of a scenario on which the costs of systems depend, so that other edits do not compute them again.
+/// Returns a scenario with only the fields that affect the costs of quorum systems, so that other edits do not
+/// trigger a recomputation.
 pub(super) fn bare(scenario: &Scenario) -> Scenario {
     let plain = Scenario::plain(scenario.entry, scenario.weights.len());
     Scenario {
@@ -70,7 +72,7 @@ pub(super) fn bare(scenario: &Scenario) -> Scenario {
     }
 }
 
-/// The quorums of the run, in place of the weights that do not matter then.
+/// Shows the run's quorum system. It replaces the weights, which have no effect when a quorum system is set.
 #[component]
 pub(super) fn Drawn(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
@@ -101,7 +103,7 @@ pub(super) fn Drawn(props: &PartProps) -> Html {
     }
 }
 
-/// The choice between votes and the systems of this size.
+/// A picker that offers weighted voting and the quorum systems for this cluster size.
 #[component]
 pub(super) fn Pick(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
@@ -114,12 +116,12 @@ pub(super) fn Pick(props: &PartProps) -> Html {
     html! { <Picker label={words::SYSTEM.get(lang)} {options} {chosen} on_pick={choose(&props.host, &all)} /> }
 }
 
-/// Votes, which are `None`, and the systems of a scenario's size.
+/// Returns `None` for weighted voting, followed by the quorum systems that fit the scenario's size.
 fn choices(scenario: &Scenario) -> Vec<Option<System>> {
     std::iter::once(None).chain(task::systems(scenario).into_iter().map(Some)).collect()
 }
 
-/// The index of a scenario's system among these; `None` if it has rules of its own.
+/// Returns the index of the scenario's quorum system in `all`, or `None` if the scenario has custom rules.
 fn chosen(scenario: &Scenario, all: &[Option<System>]) -> Option<usize> {
     match &scenario.quorums {
         None => Some(0),
@@ -137,7 +139,8 @@ fn choose(host: &Host, all: &[Option<System>]) -> Callback<usize> {
     })
 }
 
-/// The other systems that a protocol can run on, folded; nothing if no quorum of the whole cluster decides.
+/// A collapsible section with the other quorum systems that the protocol can use. It is empty if the protocol has
+/// no cluster-wide quorums.
 #[component]
 pub(super) fn Systems(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
@@ -147,7 +150,7 @@ pub(super) fn Systems(props: &PartProps) -> Html {
     fold(words::OTHER_SYSTEMS.get(lang), false, Html::default(), html! { <Choice ..props.clone() /> })
 }
 
-/// The systems of this size, with what they cost, as a chart and as a list.
+/// A chart and a table of the costs of the quorum systems for this cluster size.
 #[component]
 fn Choice(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
@@ -211,13 +214,13 @@ struct ChartProps {
     lang: Lang,
 }
 
-/// The size of the chart, and the place of its axes.
+/// The width of the quorum system cost chart, in SVG user units.
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 150.0;
 const LEFT: f64 = 34.0;
 const BOTTOM: f64 = 128.0;
 
-/// The trade-off: how busy the busiest node is, and how long a quorum takes to answer.
+/// A scatter plot of the load on the busiest node against the time that a quorum takes to reply.
 #[component]
 fn Chart(props: &ChartProps) -> Html {
     let ChartProps { names, costs, chosen, on_choose, lang } = props;
@@ -235,7 +238,7 @@ fn Chart(props: &ChartProps) -> Html {
         let r = if is_chosen { "7" } else { "5" };
         html! { <circle key={place} class={classes!("system", is_chosen.then_some("chosen"))} cx={round(x(*load))} cy={round(y(*wait))} {r} {onclick}><title>{ names.get(place).cloned() }</title></circle> }
     };
-    // The chosen one is drawn last, so that it lies above the others.
+    // The selected system is drawn last so that it appears on top.
     let (above, below): (Vec<_>, Vec<_>) = points.iter().partition(|(place, ..)| *chosen == Some(*place));
     html! {
         <figure class="systems-chart">
@@ -255,7 +258,7 @@ fn Chart(props: &ChartProps) -> Html {
     }
 }
 
-/// Rules of one's own: a text for each phase.
+/// The editor for custom quorum rules, with one text box per phase.
 #[component]
 fn Own(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);

@@ -1,4 +1,4 @@
-//! The verdict for a protocol that tolerates liars: who can halt the cluster, and who can fork it.
+//! The verdict for a Byzantine fault-tolerant protocol: which nodes can halt the cluster, and which can fork it.
 
 use super::PartProps;
 use super::verdict::keep_focus;
@@ -11,7 +11,7 @@ use quorate::quorum::Thirds as Sets;
 use quorate::scenario::Scenario;
 use yew::prelude::*;
 
-/// The width of the bar, in its own units.
+/// The width of the stake bar, in SVG user units.
 const WIDTH: f64 = 240.0;
 
 #[component]
@@ -24,7 +24,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
         say(text, lang, &[("nodes", &props.host.listed(nodes, lang)), ("weight", &weight), ("total", &total)])
     };
     let forkers = scenario.forkers(&sets);
-    // If the quorums do not even meet, the verdict on the rule says so.
+    // If the quorums do not overlap at all, the verdict on the quorum rule already reports that.
     if forkers.is_some_and(NodeSet::is_empty) {
         return Html::default();
     }
@@ -78,7 +78,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
     }
 }
 
-/// All weights side by side, those of some nodes first, with marks at one third and at two thirds.
+/// Renders all weights side by side, starting with the nodes in `first`, with ticks at one third and two thirds.
 fn bar(host: &Host, scenario: &Scenario, first: NodeSet, lang: Lang) -> Html {
     let rule = scenario.votes();
     let unit = WIDTH / f64::from(rule.total().0.max(1));

@@ -1,5 +1,5 @@
-//! Evaluates the weights and thresholds, in sentences. The verdict only concerns the rule; if something
-//! breaks in the run anyway, it says so and shows no tick.
+//! Describes the safety and fault tolerance of the weights and thresholds. The verdict covers only the quorum rule.
+//! If the run fails despite a safe rule, the verdict says so and omits the check mark.
 
 use super::PartProps;
 use super::thirds::Thirds;
@@ -13,10 +13,10 @@ use quorate::quorum::{self, MustMeet, Rule};
 use quorate::verdict::Finding;
 use yew::prelude::*;
 
-/// The probabilities that a node is up, for the steps of the slider.
+/// The probability that a node is up, at each position of the slider.
 const UP: [f64; 9] = [0.5, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999];
 
-/// The verdict on the rule; if groups decide separately, one for each group.
+/// Shows the verdict on the quorum rule, or one verdict per group if groups decide separately.
 #[component]
 pub(super) fn Verdict(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
@@ -33,7 +33,7 @@ pub(super) fn Verdict(props: &PartProps) -> Html {
     html! { <>if spec.byzantine.is_some() { <Thirds ..props.clone() /> }{ for each }{ for change }</> }
 }
 
-/// The description of a protocol, compared by its id.
+/// A protocol spec that is compared by its ID.
 #[derive(Clone, Copy)]
 pub(crate) struct ByName(pub(crate) &'static Spec);
 
@@ -47,7 +47,7 @@ impl PartialEq for ByName {
 struct RuleProps {
     host: Host,
     rule: Rule,
-    /// The group to which the rule belongs; `None`: all nodes.
+    /// The group of nodes that the quorum rule applies to, or `None` for all nodes.
     group: Option<NodeSet>,
     spec: ByName,
     trouble: Option<Finding>,
@@ -234,7 +234,7 @@ fn smallest_text(host: &Host, seen: &quorum::Verdict, spec: &Spec, lang: Lang) -
     .collect()
 }
 
-/// Names the nodes whose votes matter in no phase; `None` if there are none.
+/// Returns a sentence that lists the nodes whose votes never matter in any phase, or `None` if there are no such nodes.
 fn idle_text(host: &Host, seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<String> {
     let mut phases = seen.phases.iter().filter(|phase| phase.possible);
     let first = phases.next()?.idle;
@@ -244,7 +244,7 @@ fn idle_text(host: &Host, seen: &quorum::Verdict, among: NodeSet, lang: Lang) ->
 
 fn alive_text(alive: f64, lang: Lang) -> String {
     let percent = if alive >= 1.0 - 1e-12 {
-        // No node is always up, but further nines are lost in rounding.
+        // Availability is never exactly 100 %, but any further nines are lost to rounding.
         "> 99.9999999999 %".to_owned()
     } else if alive >= 0.9999 {
         // Shows as many decimals as there are nines, and one more.
@@ -267,8 +267,8 @@ fn alive_text(alive: f64, lang: Lang) -> String {
     say(words::ALIVE_DOWN, lang, &[("alive", &text), ("down", &down)])
 }
 
-/// Leaves the focus on the slider that has it. Otherwise the sentence about its other values would go, and the button
-/// would move from under the pointer.
+/// Prevents a mouse press from taking the focus away from the current slider. Otherwise, the text shown for the
+/// focused slider would disappear and shift the button away from the pointer.
 #[allow(clippy::needless_pass_by_value, reason = "a listener owns its event")]
 pub(super) fn keep_focus(event: MouseEvent) {
     event.prevent_default();

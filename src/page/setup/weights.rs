@@ -1,4 +1,5 @@
-//! The weights and thresholds as numbers, with all that follows from them. They are folded below the bar of the votes.
+//! Numeric inputs for the weights and thresholds, and an analysis of their effects, in a collapsible section below
+//! the votes bar.
 
 use super::systems::Systems;
 use super::verdict::Verdict;
@@ -25,7 +26,7 @@ fn Numbers(props: &PartProps) -> Html {
     let (scenario, lang) = (&shown.0, *lang);
     let rule = scenario.rule();
     let rules = scenario.rules();
-    // Without votes, no weight is shown.
+    // Weights are not shown when a quorum system replaces weighted voting.
     let phases = if scenario.quorums.is_some() { 0 } else { rule.phases() };
     let powers = use_memo((rules.clone(), phases), |(rules, phases)| powers(rules, *phases));
     // In a protocol without quorums, weights decide nothing.
@@ -97,11 +98,11 @@ struct WeightProps {
     node: NodeId,
     weight: u8,
     name: String,
-    /// The node's power; `None` if weights decide nothing.
+    /// The node's voting power, or `None` if weights have no effect.
     power: Option<PowerProps>,
 }
 
-/// The weight of a node, with its power.
+/// The input for a node's weight, next to its voting power.
 #[component]
 fn Weight(props: &WeightProps) -> Html {
     let WeightProps { host, lang, node, name, weight, power } = props.clone();
@@ -126,13 +127,13 @@ fn Weight(props: &WeightProps) -> Html {
     }
 }
 
-/// Has the strip show the other values of a number whose row gets the focus.
+/// Returns a focus handler that shows the outcome bar for `parameter`.
 fn hold(host: &Host, parameter: Parameter) -> Callback<FocusEvent> {
     let host = host.clone();
     Callback::from(move |_| host.handle(parameter, false))
 }
 
-/// The threshold of a phase: of all nodes, or of each group that decides separately.
+/// Formats the threshold of a phase, for the whole cluster or for each group that decides separately.
 fn threshold_text(rules: &[Rule], phase: usize, lang: Lang) -> String {
     let needs = |rule: &Rule| {
         let (n, total) = (rule.threshold(phase).to_string(), rule.total().to_string());
@@ -146,7 +147,8 @@ fn threshold_text(rules: &[Rule], phase: usize, lang: Lang) -> String {
     }
 }
 
-/// The power of each node in each phase. If groups decide separately, a node's power is that within its group.
+/// Returns each node's voting power in each phase. If groups decide separately, power is measured within the node's
+/// group.
 fn powers(rules: &[Rule], phases: usize) -> Vec<Vec<f64>> {
     let power = |phase: usize| {
         let each = rules.iter().map(|rule| quorum::power(rule, phase));

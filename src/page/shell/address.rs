@@ -1,6 +1,6 @@
-//! Keeps the address in step with what is open: a reload restores it, separately in each tab, and *Back*
-//! returns to what was open before. Opening another scenario adds an entry to the browser's history; changing
-//! a scenario does not.
+//! Keeps the URL in sync with the open scenario, so that a reload restores each tab and *Back* returns to the
+//! previous scenario. Opening another scenario adds an entry to the browser history, but editing a scenario does
+//! not.
 
 use crate::host::links::{self, link_to};
 use crate::host::mode::Mode;
@@ -12,22 +12,22 @@ use quorate::scenario::{Scenario, of_moment};
 use quorate::session::Session;
 use std::rc::Rc;
 
-/// The present state of the page, and the one last written to the address.
+/// Tracks the current page state and the state last written to the URL.
 pub(super) struct Address {
     open: Open,
     /// The fragment that was written last, and the state that it describes.
     written: Option<(String, Open)>,
-    /// The time of writing, in ms since the page was opened.
+    /// The time of the last write, in ms since the page was opened.
     at_ms: f64,
-    /// The fragment that the browser showed then.
+    /// The fragment that the browser showed after the last write.
     seen: String,
-    /// The scenario that came by a link. It may be an edited copy, but the edits are somebody else's.
+    /// The scenario that was opened from a link. It may be an edited copy, but the edits are not this user's.
     received: Option<Rc<Scenario>>,
-    /// The scenario that is shown because the one in the address or the storage could not be downloaded.
+    /// The scenario shown as a fallback when the one named in the URL or in storage could not be downloaded.
     stand_in: Option<Rc<Scenario>>,
 }
 
-/// The state of the page, as a reload should restore it.
+/// The page state that a reload should restore.
 #[derive(Clone)]
 struct Open {
     scenario: Rc<Scenario>,
@@ -36,25 +36,25 @@ struct Open {
     /// The scenario as it was opened. Opening another one adds an entry to the history.
     opened: Rc<Scenario>,
     at: Time,
-    /// Whether its link carries the original.
+    /// Whether the link includes the original scenario.
     has_original: bool,
     is_live: bool,
-    /// The mode, if it is not the usual one.
+    /// The view mode, if it differs from the default.
     mode: Option<Mode>,
-    /// The beat of the goal that the reader is trying to reach.
+    /// The story step of the goal that the user is attempting.
     goal: Option<usize>,
-    /// The beat of the goal whose solution is being recorded.
+    /// The story step of the goal whose solution is being recorded.
     recorded: Option<usize>,
-    /// Whether the student who signed it has worked on it in this tab. This stays true after they sign out.
+    /// Whether the student named on this handout has worked on it in this tab. This stays true after they sign out.
     was_owned: bool,
 }
 
 impl Open {
     fn of(session: &Session, mode: Mode) -> Self {
-        // A reload must not cost a presenter the place in the lesson.
+        // A presenter must not lose their place in the lesson on a reload.
         let session = session.interrupted().filter(|_| mode == Mode::Present).unwrap_or(session);
         let (scenario, original) = (Rc::clone(session.revision()), Rc::clone(session.origin()));
-        // Elsewhere the link opens in the usual mode of the changed scenario, which may have lost its story.
+        // In another browser, the link opens in the default mode of the edited scenario, which may have lost its story.
         let there = if session.is_live() { Mode::Watch } else { Mode::of_link(&scenario) };
         let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
         let opened = Rc::clone(session.opened());
@@ -73,7 +73,7 @@ impl Open {
         }
     }
 
-    /// The state that follows this one.
+    /// Returns the session's current state, carrying over `is_student_work` if the same scenario is still open.
     fn next(&self, host: &Host, session: &Session, mode: Mode) -> Self {
         let next = Self::of(session, mode);
         Self { was_owned: next.is_draft(host) || self.was_owned && next.is_made_from_that_of(self), ..next }
@@ -118,7 +118,7 @@ impl Open {
 }
 
 impl Address {
-    /// The address of a session. `holds` is the fragment from which the session was opened, if any.
+    /// Starts tracking a session. `opened_from` is the fragment from which the session was opened, if any.
     pub(super) fn of(session: &Session, mode: Mode, holds: Option<String>) -> Self {
         let open = Open::of(session, mode);
         let received = holds
@@ -129,18 +129,19 @@ impl Address {
         Self { written, open, at_ms: f64::MIN, seen: dom::fragment(), received, stand_in: None }
     }
 
-    /// Leaves the address alone until the open scenario changes, and then keeps it in the history.
+    /// Marks the open scenario as a substitute for one that failed to download. The URL is left unchanged until the
+    /// scenario changes, and then remains in the browser history.
     pub(super) fn stand_in(&mut self) {
         self.stand_in = Some(Rc::clone(&self.open.scenario));
     }
 
-    /// Whether a fragment is the one written last.
+    /// Returns whether `fragment` is the URL fragment that this page wrote most recently.
     pub(super) fn holds(&self, fragment: &str) -> bool {
         self.written.as_ref().is_some_and(|(written, _)| written == fragment)
     }
 
-    /// Takes over the present state. Another scenario is written at once, as a new entry. Returns whether a
-    /// change is still to be written.
+    /// Records the current state. A newly opened scenario is written immediately, as a new history entry. Returns
+    /// whether a change still needs to be written.
     pub(super) fn follow(&mut self, host: &Host, session: &Session, mode: Mode) -> bool {
         if session.plays_recording() {
             // A recording has no link. The address keeps what was open before, so that a reload restores it.
@@ -149,14 +150,14 @@ impl Address {
         }
         let open = self.open.next(host, session, mode);
         if !open.is_made_from_that_of(&self.open) {
-            // The entry that is left must contain its final state.
+            // Save the final state of the previous history entry before leaving it.
             self.write(host);
             self.open = open;
             self.put(host, true);
             return false;
         }
         self.open = open;
-        // The bare address already names the first sandbox.
+        // A URL without a fragment already opens the initial sandbox.
         let is_bare = self.written.is_none()
             && self.seen.is_empty()
             && session.is_live()
@@ -176,19 +177,20 @@ impl Address {
         (self.at_ms + gap_ms - dom::now_ms()).clamp(0.0, gap_ms) as i32
     }
 
-    /// Writes the present state unless it is written already, or a link was followed of which the page has yet to hear.
+    /// Writes the current state to the URL, unless it is up to date or the user has followed a link that the page
+    /// has not handled yet.
     pub(super) fn write(&mut self, host: &Host) {
         if self.is_behind() && dom::fragment() == self.seen {
             self.put(host, false);
         }
     }
 
-    /// Writes the present state even if the address was changed by somebody else.
+    /// Writes the current state even if the URL was changed externally.
     pub(super) fn insist(&mut self, host: &Host) {
         self.put(host, false);
     }
 
-    /// Stores a change that is not written yet. The address already names something else, so it stays as it is.
+    /// Saves any unwritten change to browser storage. The URL is left alone because it already names another scenario.
     pub(super) fn leave(&mut self, host: &Host, session: &Session, mode: Mode) {
         if !session.plays_recording() {
             self.open = self.open.next(host, session, mode);
@@ -201,7 +203,7 @@ impl Address {
 
     fn put(&mut self, host: &Host, is_another: bool) {
         let (link, made_from) = self.open.links(host);
-        // In a frame, new entries would be steps back in the surrounding page.
+        // In an iframe, new history entries would interfere with the parent page's Back button.
         let is_another =
             (self.stand_in.take().is_some() || is_another) && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);
@@ -210,15 +212,15 @@ impl Address {
         (self.at_ms, self.seen) = (dom::now_ms(), dom::fragment());
     }
 
-    /// Stores a link for the next visit, with that of the original if the scenario was changed.
+    /// Stores the link for the next visit, together with the original's link if the scenario was edited.
     fn store(&self, host: &Host, link: &str, made_from: Option<&str>) {
         if owner(&self.open.opened).is_some() && !host.state::<Students>().owns(&self.open.opened) {
             return;
         }
         let is_received =
             self.received.as_ref().is_some_and(|received| Rc::ptr_eq(received, &self.open.scenario));
-        // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
-        // Nor must playing in the sandbox replace changes to anything else.
+        // Merely viewing a scenario must not overwrite stored edits, which may be somebody's work. Likewise, using
+        // the sandbox must not overwrite edits to another scenario.
         if made_from.is_some() && !is_received && (!self.open.is_live || storage::has_live_session())
             || !storage::has_changes()
         {

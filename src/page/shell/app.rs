@@ -31,9 +31,9 @@ use toasts::Toasts;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The rest of the page is fetched this long after the first picture, in ms.
+/// The delay between the first render and prefetching the wasm for the Details view and the dialogs, in ms.
 const AHEAD_MS: i32 = 200;
-/// Time before fetching is tried again after a failure, in ms.
+/// The delay before a failed download is retried.
 const AGAIN_MS: i32 = 30_000;
 
 /// Starts the page in the element `#app`.
@@ -61,7 +61,7 @@ fn render(root: web_sys::Element, page: Page, opened: Opened) {
     yew::Renderer::<App>::with_root_and_props(root, Begun::new(page, opened)).render();
 }
 
-/// Gives up after a failed download, before the page is drawn. `start.js` says why, in the page and to the page around.
+/// Aborts start-up after a failed download. `start.js` shows the reason and reports it to the parent page.
 pub(super) fn stop(root: &web_sys::Element, why: Text) {
     root.set_text_content(Some(why.get(first_lang(Page::default().asked()))));
     dom::dispatch("stopped");
@@ -72,7 +72,7 @@ pub(crate) fn first_lang(asked: Asked) -> Lang {
     asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
 }
 
-/// A session that was opened before the page is drawn.
+/// The root component's props, which hold the session that was opened before the first render.
 #[derive(Clone, Properties)]
 pub(crate) struct Begun {
     page: Page,
@@ -97,7 +97,7 @@ pub(crate) enum Msg {
     /// Closes the dialog.
     Close,
     Mode(Mode),
-    /// A presenter's cover for the picture; the same again takes it away.
+    /// Toggles a presenter's overlay that covers the diagram.
     Veil(Veil),
     Lang(Lang),
     Theme(Theme),
@@ -108,13 +108,14 @@ pub(crate) enum Msg {
     Drag(bool),
     Keep,
     ToastOver(u32),
-    /// Fetches the rest of the page before it is needed, unless the page is embedded.
+    /// Downloads the wasm for the Details view and the dialogs before it is needed, unless the page is embedded.
     Ahead,
-    /// The rest of the page was fetched, or could not be.
+    /// The download of the wasm for the Details view and the dialogs has succeeded or failed.
     Fetched,
 }
 
-/// The callbacks for the panels. They are made once, as a panel that gets another one is rendered again.
+/// The callbacks passed to the panels. They are created once, because a panel is rendered again whenever it
+/// receives a new callback.
 struct Calls {
     mode: Callback<Mode>,
     lang: Callback<Lang>,
@@ -140,11 +141,11 @@ impl Calls {
 pub(crate) struct App {
     host: Host,
     asked: Asked,
-    /// Counts the renderings of the panels.
+    /// A counter that is incremented to make the panels render again.
     version: u32,
     frames: Frames,
     shown: Option<Shown>,
-    /// Whether the lesson is being written.
+    /// Whether the lesson editor is open.
     writes: bool,
     /// The step of the lesson to which the editor should scroll, and the gesture that asked for it.
     led: Option<(usize, u32)>,
@@ -161,13 +162,13 @@ pub(crate) struct App {
     calls: Calls,
     /// The opened scenario whose story was checked last.
     reviewed: Weak<Scenario>,
-    /// A message to handle once the rest of the page is there.
+    /// A message to handle once the lazily loaded wasm that it needs has arrived.
     waiting: Option<Msg>,
     _listeners: Vec<Listener>,
 }
 
 impl App {
-    /// Handles an animation frame. Returns whether the panels are rendered.
+    /// Handles an animation frame. Returns whether the panels need to be rendered again.
     fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
         let has_acted = self.host.take_stale();
         if !self.frames.run(&self.host, now, has_acted) {
@@ -197,7 +198,7 @@ impl App {
         self.set_title();
     }
 
-    /// The fingerprint of the trace, once the run is computed. People can compare it to see whether they have
+    /// Returns the digest of the trace once the run is computed. Users can compare digests to check that they have
     /// the same run.
     fn trace(&self) -> Option<String> {
         self.host.read(|session| {
@@ -214,8 +215,8 @@ impl App {
         }
     }
 
-    /// Changes the mode and stays at the same moment. While a solution is being recorded, the workbench
-    /// stays, as the recording can only be saved there.
+    /// Switches the view mode without moving the playhead. The Details view stays open while a solution is being
+    /// recorded, because the recording can only be saved there.
     fn see(&mut self, mut mode: Mode) {
         if mode != Mode::Workbench && self.host.read(|session| session.recording().is_some()) {
             mode = Mode::Workbench;
@@ -234,7 +235,7 @@ impl App {
         self.host.repaint();
     }
 
-    /// Handles a message that needs the rest of the page, after fetching that if necessary.
+    /// Handles a message that needs lazily loaded code, downloading that code first if necessary.
     fn with_rest(&mut self, ctx: &Context<Self>, msg: Msg) {
         if player().is_some_and(|player| (player.update)(self, &msg)) {
             return;
@@ -249,11 +250,11 @@ impl App {
         Self::fetch(ctx);
     }
 
-    /// Fetches the rest of the page.
+    /// Starts downloading the wasm for the Details view, the dialogs and the remaining protocols.
     fn fetch(ctx: &Context<Self>) {
         let link = ctx.link().clone();
         spawn_local(async move {
-            // The result is ignored; `Fetched` checks whether the rest is there.
+            // The result is ignored because the handler of `RestFetched` checks whether the download succeeded.
             _ = rest::fetch().await;
             link.send_message(Msg::Fetched);
         });
@@ -360,7 +361,7 @@ impl Component for App {
                     return false;
                 }
             },
-            // A veil's content is loaded with the rest of the page.
+            // The overlay's content is loaded with the rest of the page.
             Msg::Veil(_) if rest::rest().is_none() => self.with_rest(ctx, msg),
             Msg::Veil(veil) => self.veil = if self.veil == veil { Veil::None } else { veil },
             Msg::Drag(over) => self.dropping = over,
@@ -373,7 +374,7 @@ impl Component for App {
             Msg::Fetched => {
                 let waiting = self.waiting.take();
                 if let Some(player) = rest::rest().and(player()) {
-                    // The first picture was computed without the checks.
+                    // The initial run was computed without the property checks.
                     if !self.host.has_rest() {
                         self.host.act(Action::Check);
                     }
@@ -431,8 +432,7 @@ impl App {
         html! { <Header panel={self.panel()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
     }
 
-    /// The view that tells the run; `top` takes the place of the header when the page is embedded, and `side` stands
-    /// beside it.
+    /// Renders the narrated view. `top` replaces the header in an embed, and `side` is an optional side panel.
     fn view_told(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
         let main = html! { <Watch panel={self.panel()} mode={self.mode} on_mode={&self.calls.mode} /> };
         self.view_page(ctx, top.unwrap_or_else(|| self.header()), main, side)
@@ -450,7 +450,7 @@ impl App {
         }
     }
 
-    /// Everything that lies over the page: a dialog, messages, and the area for dropping files.
+    /// Renders the overlays: dialogs, toasts and the file drop area.
     fn view_over(&self, ctx: &Context<Self>) -> Html {
         let lang = self.host.lang();
         html! {

@@ -1,4 +1,4 @@
-//! Opens a file of any kind, by what it contains.
+//! Opens files, detecting their type from their content.
 
 use crate::class;
 use crate::dialogs::checkup::is_too_large;
@@ -17,7 +17,8 @@ use wasm_bindgen_futures::spawn_local;
 /// The number of bytes that are read to recognise a recording or a history.
 const HEAD: i32 = 64 << 10;
 
-/// The largest file of a cluster that is read, in bytes. A `genesis.json` holds the whole state of its chain.
+/// The maximum size of a cluster file in bytes. It is large because a `genesis.json` holds the whole state of its
+/// chain.
 const CLUSTER_FILE_MAX: usize = 64 << 20;
 
 /// Opens a scenario, a script, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
@@ -34,7 +35,8 @@ pub(super) fn open_files(host: &Host, files: &js_sys::Array) {
     }
 }
 
-/// Reads the files that are not yet among the `texts`, and then imports them together.
+/// Reads the remaining files that describe a cluster, and then imports them together. `texts` holds the name and
+/// contents of each file read so far.
 fn read_cluster(host: Host, all: Vec<web_sys::File>, mut texts: Vec<(String, String)>) {
     let Some(file) = all.get(texts.len()).cloned() else {
         return crate::survive::import_files(&host, &texts);

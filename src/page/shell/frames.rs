@@ -1,5 +1,5 @@
-//! The animation frame loop, which owns wall time. Every frame computes a slice of the run and paints; the panels are
-//! rendered after an action, and a few times a second while something plays or is being computed.
+//! The animation frame loop. Each frame computes a slice of the run and paints it. The panels are rendered after an
+//! action, and a few times per second during playback or computation.
 //!
 //! In each frame, the loop runs the simulation for up to 8 ms and then draws the result. For JavaScript nodes, the
 //! budget rises to 30 ms while playback is paused. Frequently changing panels are rendered eight times per second, or
@@ -12,24 +12,26 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use quorate::session::Session;
 use yew::Callback;
 
-/// Wall time for computing in a frame, in ms.
+/// The wall-clock budget for computing in one frame.
 const COMPUTE_MS: f64 = 8.0;
-/// The same for a script while nothing plays: its author waits for the run, and typing still keeps up.
+/// The budget per frame for a script while playback is paused. It is larger because the author is waiting for the
+/// run, but typing stays responsive.
 const SCRIPT_MS: f64 = 30.0;
-/// The time between two renderings of the panels while the session is busy, in ms.
+/// The interval between renders of the panels while the session is busy.
 const PANELS_MS: f64 = 125.0;
-/// The same while only the progress of a script's run changes, because each rendering delays the result.
+/// The interval in ms between panel renders while only the computation progress of a scripted run changes. It is
+/// longer than usual because each render delays the result.
 const SCRIPT_PROGRESS_MS: f64 = 500.0;
 
-/// The state of the loop. It stops while the session has nothing to do.
+/// The state of the animation frame loop, which stops while the session has nothing to do.
 pub(super) struct Frames {
-    /// Is called with the time of each frame.
+    /// Called with the timestamp of each frame.
     on_frame: Callback<f64>,
     requested: Option<AnimationFrame>,
     /// The time of the last frame; `None` if the loop stopped after it.
     last_frame: Option<f64>,
     panels_rendered_at: f64,
-    /// Whether the panels show an earlier moment.
+    /// Whether the panels are out of date.
     panels_dirty: bool,
     /// Whether anything but the progress of a script's run has changed since the last rendering.
     has_more_than_progress: bool,
@@ -47,7 +49,7 @@ impl Frames {
         }
     }
 
-    /// Requests a frame, unless one is on its way.
+    /// Requests an animation frame unless one is pending.
     pub(super) fn request(&mut self) {
         if self.requested.is_none() {
             let on_frame = self.on_frame.clone();
@@ -55,7 +57,7 @@ impl Frames {
         }
     }
 
-    /// Runs the frame at `now`, and returns whether the panels are to be rendered, as they always are after an action.
+    /// Runs one frame and returns whether the panels should be rendered, which is always the case after an action.
     pub(super) fn run(&mut self, host: &Host, now: f64, has_acted: bool) -> bool {
         self.requested = None;
         let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());

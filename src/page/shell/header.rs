@@ -1,5 +1,5 @@
-//! The header: the title, and the ways to the scenarios, the tools, the details and sharing. It is the same whether the
-//! details are open or not.
+//! The page header, with the title and the buttons for scenarios, tools, the Details view and sharing. It is the
+//! same whether or not the Details view is open.
 
 use crate::class::words::HAND_IN;
 use crate::controls::{LangButton, Menu};
@@ -13,7 +13,7 @@ use quorate::scenario::Scenario;
 use quorate::session::Session;
 use yew::prelude::*;
 
-/// The id of the button of the tools.
+/// The DOM ID of the Tools button.
 pub(super) const TOOLS: &str = "tools";
 
 #[derive(Clone, PartialEq, Properties)]
@@ -23,7 +23,7 @@ pub(super) struct HeaderProps {
     pub(super) on_mode: Callback<Mode>,
     pub(super) on_lang: Callback<Lang>,
     pub(super) on_veil: Callback<Veil>,
-    /// The state of the run and the list of the tools, which come with the rest of the page.
+    /// The run status and the tools menu, or `None` until the rest of the page has loaded.
     pub(super) rest: Option<(Html, Html)>,
 }
 
@@ -51,7 +51,7 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         Mode::Workbench => (words::DETAILS, Mode::Watch),
         Mode::Present => (words::PRESENT_END, Mode::Watch),
     };
-    // A handout is handed in instead.
+    // An assignment is submitted instead of shared.
     let (share, shown) =
         if is_handout { (HAND_IN, Shown::Class(Step::HandIn)) } else { (words::SHARE, Shown::Share) };
     // The Details view has its own controls for the protocol and the nodes.
@@ -77,20 +77,21 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
                 <button class="btn quiet" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
             }
             <button class="btn quiet" type="button" disabled={mode == Mode::Watch && host.read(Session::is_blocked)} aria-expanded={(mode != Mode::Present).then(|| is_open.to_string())} onclick={on_mode.reform(move |_| other)}>{ name.get(lang) }</button>
-            // Elsewhere the way to the sandbox needs its room, and the language is among the tools.
+            // Outside the sandbox, the Sandbox button needs this space. The language can still be changed in the
+            // tools menu.
             if is_sandbox { <LangButton {lang} on_lang={&props.on_lang} /> }
             <button class="btn" type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
         </header>
     }
 }
 
-/// The title of the lesson, unless a change that no goal asks for has made a variant of it.
+/// Returns the title for the header. This is the lesson's title unless the lesson was edited outside a goal.
 fn heading(session: &Session, lang: Lang) -> String {
     let own = |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
     let lesson = Some(session.origin()).filter(|_| !session.is_edited() || session.goal().is_some());
     let lesson = lesson.and_then(|lesson| in_a_minute(lesson, lang).or_else(|| own(lesson)));
     let title = lesson.unwrap_or_else(|| title(session, lang));
-    // A friend's link is signed by the friend.
+    // Show who signed the assignment, because the link may come from another student.
     match session.opened().handout.as_ref().map_or("", |handout| &handout.student) {
         "" => title,
         student => format!("{student} · {title}"),

@@ -1,4 +1,4 @@
-//! Keyboard commands for the whole page. Inputs keep their own keys.
+//! Page-wide keyboard shortcuts. Keys that an input element uses are not intercepted.
 
 use crate::controls::Dialog;
 use crate::host::Host;
@@ -15,16 +15,16 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-/// The result of a key: a request to the page, if it is not an action of the session.
+/// What the root component should do after a key press.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Asked {
-    /// Show the list of keys.
+    /// Show the list of keyboard shortcuts.
     Help,
     /// Change the mode.
     Mode(Mode),
-    /// Open the editor of the lesson.
+    /// Open the lesson editor.
     Lesson,
-    /// Cover the picture while presenting.
+    /// Cover the diagram while presenting.
     Veil(Veil),
     /// The key was handled completely.
     Done,
@@ -42,7 +42,7 @@ fn scrolls(element: &web_sys::Element, key: &str) -> bool {
         }
 }
 
-/// Handles a key. `veil` is what a presenter has put over the picture.
+/// Handles a key press. `veil` is the presenter's current overlay.
 pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent) -> Asked {
     if event.default_prevented() || event.is_composing() || event.alt_key() {
         return Asked::Nothing;
@@ -90,7 +90,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         "1" => Asked::Mode(Mode::Watch),
         "2" => Asked::Mode(Mode::Workbench),
         "3" => Asked::Mode(Mode::Present),
-        // The keys of a presenter's remote control. While the picture is covered, they only uncover it.
+        // These keys come from a presenter's clicker. While the diagram is covered, they only uncover it.
         "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" if veil != Veil::None => Asked::Veil(Veil::None),
         "PageDown" | "ArrowRight" if mode == Mode::Present && !steers => go_on(host),
         "PageUp" | "ArrowLeft" if mode == Mode::Present && !steers => go_back(host),
@@ -117,7 +117,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
             act(host, Action::Seek(end))
         }
         "l" if mode == Mode::Workbench => Asked::Lesson,
-        // In full screen, the browser keeps Escape to itself.
+        // In full screen, the browser does not pass Escape to the page.
         "l" | "L" if is_detour => act(host, Action::Revert),
         "Escape" if is_detour && veil == Veil::None && !dom::has(".pic-popover, dfn:is(:hover, :focus)") => {
             act(host, Action::Revert)
@@ -239,10 +239,10 @@ fn faster(host: &Host, factor: f64) -> Asked {
     act(host, Action::SetSpeed(Speed::Ratio(ratio.clamp(Speed::LEAST, Speed::MOST))))
 }
 
-/// Some keys and what they do.
+/// Key names and a description of their action.
 type Keys = (&'static [&'static str], Text);
 
-/// The keys of all modes.
+/// The shortcuts that are available in every mode.
 const KEYS: [Keys; 8] = [
     (&["Space"], words::KEY_PLAY),
     (&["n", "p"], words::KEY_JUMP),

@@ -1,4 +1,4 @@
-//! The frame of the page: the root component, the header and menus, the keyboard, the address, and embedding.
+//! The application shell: the root component, the header and menus, keyboard shortcuts, URL handling and embedding.
 
 pub(crate) mod address;
 pub(crate) mod app;

@@ -9,17 +9,17 @@ use crate::words;
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
 
-/// The panels between which a phone switches.
+/// The panel that is visible on a phone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Sheet {
-    /// Stage and timeline.
+    /// The diagram and the timeline.
     #[default]
     Stage,
-    /// The setup.
+    /// The setup panel.
     Setup,
-    /// The inspector, with its present tab.
+    /// The inspector, showing its current tab.
     Inspector,
-    /// The editor of the lesson, in place of the inspector.
+    /// The lesson editor, which replaces the inspector.
     Lesson,
 }
 
@@ -79,7 +79,8 @@ pub(crate) fn Nav(props: &NavProps) -> Html {
     html! { <nav class="nav" aria-label={words::PLACES.get(props.lang)}>{ for places.into_iter().map(place) }</nav> }
 }
 
-/// Chooses the panel that has the column of a script's code. As in `script.css`, the inspector has its own if there is room.
+/// Renders the switch that selects the panel shown in the code column. As in `script.css`, the inspector has its
+/// own column on wide screens.
 pub(crate) fn code_switch(sheet: Sheet, on_go: &Callback<(Sheet, Option<Tab>)>, lang: Lang) -> Html {
     const SHEETS: [(Text, Sheet); 3] =
         [(CODE, Sheet::Stage), (words::SETUP, Sheet::Setup), (words::INSPECTOR, Sheet::Inspector)];

@@ -1,4 +1,4 @@
-//! Decides what is open at the start: the scenario in the address, the one open last time, or the first
+//! Chooses the scenario to open at start-up: the one in the URL, the one from the last visit, or the first
 //! protocol's sandbox.
 
 use crate::host::Host;
@@ -16,16 +16,16 @@ use quorate::scenario::{
 };
 use quorate::session::{Action, Session, Starting};
 
-/// A scenario, and the moment at which it is opened.
+/// A scenario and its initial playhead position.
 pub(crate) type Found = (Scenario, Option<Time>);
 
-/// The session at the start, and a sentence if something else could not be opened.
+/// The session to start with, and an error message if the requested scenario could not be opened.
 pub(crate) struct Opened {
     pub(crate) session: Session,
-    /// Whether the address asked for this scenario.
+    /// Whether the URL named this scenario.
     pub(crate) asked: bool,
     pub(crate) complaint: Option<String>,
-    /// If the session stands in for one that could not be downloaded, the function that tells the reader.
+    /// A function that notifies the user, if this session is a fallback for one that could not be downloaded.
     pub(crate) stand_in: Option<fn(&Host)>,
 }
 
@@ -39,7 +39,7 @@ impl Opened {
 pub(crate) enum OpenError {
     /// A download failed, so a retry may succeed.
     Download(Text),
-    /// The writer has made a mistake.
+    /// The embed's URL or scenario is invalid.
     Invalid(String),
 }
 
@@ -58,7 +58,7 @@ impl OpenError {
     }
 }
 
-/// Opens a session. A short run is complete at once, as an embed that is out of sight gets no animation frames.
+/// Starts a session. A short run is computed immediately because an off-screen embed gets no animation frames.
 fn start((scenario, at): Found, is_live: bool) -> Session {
     let mut starting = if is_live {
         Starting::live(scenario, at, dom::now_ms)
@@ -84,12 +84,12 @@ pub(crate) fn is_first_visit() -> bool {
     dom::fragment().is_empty() && !storage::has_session() && PROTOCOLS[0].guest_path().is_none()
 }
 
-/// The sandbox of the first protocol.
+/// Opens the sandbox of the first protocol.
 pub(crate) fn sandbox() -> Opened {
     Opened::new(start((Scenario::sandbox(&PROTOCOLS[0]), None), true), false)
 }
 
-/// The first scenario of the gallery.
+/// Opens the first scenario in the gallery.
 fn first() -> Opened {
     let entry = PROTOCOLS.first().expect("the catalogue has a protocol");
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
@@ -97,51 +97,54 @@ fn first() -> Opened {
     Opened::new(start((scenario, None), false), false)
 }
 
-/// Opens the scenario in an address that [has no original](has_original).
+/// Starts a session for the scenario in the URL, when the link [includes no unedited original](has_original) to
+/// compare with.
 pub(crate) fn without_original(found: Found) -> Opened {
     Opened::new(start(found, is_live_link(&dom::fragment())), true)
 }
 
-/// Whether the address names an original, or the lesson of a goal.
+/// Returns whether the URL also includes the unedited scenario or lesson from which its scenario was derived.
 pub(crate) fn has_original() -> bool {
     names_original(&dom::fragment())
 }
 
-/// The original of the scenario in the address, if that is a changed copy.
+/// Returns the original of the scenario in the URL, if that scenario is an edited copy.
 pub(crate) fn original() -> Option<Box<Scenario>> {
     made_from(&dom::fragment(), &dom::entry_state().unwrap_or_default())
 }
 
-/// The original of the scenario in a link, given the link to it that the browser has `kept`, which may be empty.
+/// Returns the original of the scenario in `link`. `kept` is the link to the original that the browser has stored,
+/// and may be empty.
 fn made_from(link: &str, kept: &str) -> Option<Box<Scenario>> {
     original_of(link, from_link_with_any_state(kept).ok().flatten().map(|(scenario, _)| scenario))
         .or_else(|| original_in(link)?.ok())
         .map(Box::new)
 }
 
-/// Says why the original that the address names cannot be opened.
+/// Returns an error message if the original named in the URL cannot be opened.
 pub(crate) fn complaint_about_original(lang: Lang) -> Option<String> {
     let refusal = original_in(&dom::fragment())?.err()?;
     Some(say(words::ORIGINAL_NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]))
 }
 
-/// Continues the goal, or the recording of its solution, that an address names.
+/// Returns the action that resumes the goal attempt or solution recording named in a URL fragment.
 pub(crate) fn task(fragment: &str) -> Option<Action> {
     let beat = |name| field(fragment, name).filter(|_| !is_live_link(fragment))?.parse().ok();
     beat("goal").map(Action::Try).or_else(|| beat("record").map(Action::RecordOn))
 }
 
-/// Whether a scenario or its original needs the interpreter, which is not there yet.
+/// Returns whether a scenario or its original needs the JavaScript interpreter and it has not loaded yet.
 pub(crate) fn waits(scenario: &Scenario, original: Option<&Scenario>) -> bool {
     script::waits(scenario) || original.is_some_and(script::waits)
 }
 
-/// The student's copy of a handout to which a scenario belongs, if any.
+/// Returns the original or the scenario itself, whichever is a student's signed copy of an assignment.
 fn signed<'a>(scenario: &'a Scenario, original: Option<&'a Scenario>) -> Option<&'a Scenario> {
     original.into_iter().chain([scenario]).find(|copy| owner(copy).is_some())
 }
 
-/// The unsigned handout to open instead of the address, if another student has left that in the browser's history.
+/// Returns a blank assignment to open instead, if the URL is a draft that a signed-out student left in the browser
+/// history.
 pub(crate) fn withheld(
     scenario: &Scenario,
     original: Option<&Scenario>,
@@ -152,7 +155,7 @@ pub(crate) fn withheld(
     students.has_left(owner(copy)?).then(|| script::homework::blank(copy, lang))
 }
 
-/// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched.
+/// Creates the initial session from the result of parsing the URL. Fails if a script's interpreter cannot be fetched.
 pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
     let resumed = async |found: Found, original: Option<Box<Scenario>>, link: &str, asked, complaint| {
         if waits(&found.0, original.as_deref()) {

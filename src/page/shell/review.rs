@@ -1,5 +1,5 @@
-//! Checks the story of a scenario that has been opened, by whichever way and at any size. A mistake gets a notice; the
-//! scenario stays open, so that its author can mend it.
+//! Validates the story of every scenario that is opened, whatever its source or size. An error is shown as a
+//! notice, and the scenario stays open so that its author can fix it.
 
 use super::app::loading::fetch_next;
 use crate::host::Host;
@@ -10,11 +10,11 @@ use quorate::scenario::{Review, Scenario, Words, is_short, read};
 use quorate::sim::Progress;
 use std::rc::Rc;
 
-/// The amount of work on the run between two looks at the clock.
+/// The amount of simulation work between checks of the wall clock.
 const SLICE: u32 = 512;
 
-/// Shows the warnings about `opened` and the first mistake in its story, unless its author is at work
-/// or something else is open by then.
+/// Shows the warnings about `opened` and the first error in its story, unless the lesson is being edited or another
+/// scenario has been opened in the meantime.
 pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     let is_wanted = || host.read(|session| !session.is_written() && Rc::ptr_eq(session.opened(), &opened));
     if !is_wanted() {
@@ -29,11 +29,11 @@ pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     if host.page().asked().view == Some(View::Sequence) && host.page().asked().is_figure {
         return;
     }
-    // Tests check the stories of the gallery.
+    // The gallery's stories are already checked by tests.
     if opened.story.is_empty() || read(&opened.id).as_ref() == Some(&*opened) {
         return;
     }
-    // Without the protocol of the next lesson, `next` would seem to name nothing.
+    // Load the next lesson's protocol first, because `next` would otherwise look invalid.
     if fetch_next(&opened).await.is_err() {
         return;
     }
@@ -43,7 +43,7 @@ pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     }
 }
 
-/// A large run is computed only until it is known to be too long for a story.
+/// Returns the first error in the story. A large run is computed only until it is known to be too long for a story.
 async fn mistake(scenario: &Scenario, is_wanted: impl Fn() -> bool) -> Option<Words> {
     if let Some(refusal) = scenario.invalid_solution() {
         return Some(Words::each(|lang| refusal.sentence(lang)));

@@ -1,5 +1,5 @@
-//! The state of the run in the header: a search in the background, and with the details open also the progress, the
-//! verdict, and the ways back from a change.
+//! The status area of the header. It shows background searches and, in the Details view, the progress, the verdict
+//! and the undo, redo and revert buttons.
 
 use crate::controls::icons::{Icon, icon};
 use crate::dialogs::search::SearchChip;
@@ -42,7 +42,7 @@ pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
     }
 }
 
-/// The progress of the computation, or a note that the run was too long.
+/// Renders the progress of the computation, or a note that the run was too long.
 fn progress(session: &Session, lang: Lang) -> Html {
     match session.computing() {
         Some(part) if part < 1.0 => {

@@ -1,4 +1,4 @@
-//! The list of the tools: the analyses, what a teacher needs, and the page's own settings.
+//! The Tools menu, with the analyses, teaching tools and page settings.
 
 use crate::controls::{LangButton, book};
 use crate::host::mode::Mode;
@@ -14,11 +14,11 @@ pub(super) struct ToolsProps {
     pub(super) host: Host,
     pub(super) lang: Lang,
     pub(super) theme: Theme,
-    /// Whether the book is beside the page. It can appear while the page is open.
+    /// Whether the book is served alongside the page. It can become available while the page is open.
     pub(super) has_book: bool,
-    /// Whether the run is simulated, and no recording.
+    /// Whether the run is simulated rather than recorded.
     pub(super) is_simulated: bool,
-    /// Whether there is something to undo, to redo and to revert. Only a wide header with the details open has these.
+    /// Whether undo, redo and revert are available. The header itself shows these buttons only in a wide Details view.
     pub(super) can_go_back: [bool; 3],
     pub(super) on_mode: Callback<Mode>,
     pub(super) on_lang: Callback<Lang>,
@@ -45,7 +45,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
         Theme::Light => (words::THEME_LIGHT, Theme::Dark),
         Theme::Dark => (words::THEME_DARK, Theme::Auto),
     };
-    // The list stays open, as the wanted colours may be two presses away.
+    // Keep the menu open, because reaching the desired theme may take two clicks.
     let recolour = props.on_theme.reform(move |event: MouseEvent| {
         event.stop_propagation();
         next
@@ -71,7 +71,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
     }
 }
 
-/// Whether a dialog needs a simulated run, and is refused in a recording.
+/// Returns whether a dialog needs a simulated run and is therefore unavailable for a recording.
 pub(super) fn simulates(shown: Shown) -> bool {
     matches!(shown, Shown::Lesson | Shown::Embed)
         || matches!(shown, Shown::Search(kind) if kind != Kind::Check)

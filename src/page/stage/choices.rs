@@ -1,5 +1,5 @@
-//! What can be done to a node, a link, a message or a client from now on. It belongs to the part of the page that is
-//! fetched later.
+//! The actions that the diagram's menus offer for a node, link, message or client. They take effect at the
+//! playhead. This module is loaded lazily.
 
 use crate::canvas::words;
 use crate::host::{Host, Parting};
@@ -11,7 +11,7 @@ use quorate::sim::{Delay, FaultSpec, FaultType, Flight, Health, Intervention, Me
 /// The additional delay of a link that is slowed down.
 const SLOWER: Span = Span::ms(100);
 
-/// Changes the sides of the network from now on.
+/// Changes the network partition from the playhead onwards.
 pub(crate) fn part(host: &Host, parting: Parting) {
     match parting {
         Parting::Split(side) => apply(host, host.read(|session| session.splitting(side))),
@@ -20,7 +20,7 @@ pub(crate) fn part(host: &Host, parting: Parting) {
     }
 }
 
-/// Makes edits that are undone together.
+/// Applies several edits as one undo step.
 pub(super) fn apply(host: &Host, edits: Vec<Edit>) {
     if host.read(Session::acts_live) {
         return host.perform(Intent::Live(LiveIntent::Act(edits)));
@@ -29,17 +29,17 @@ pub(super) fn apply(host: &Host, edits: Vec<Edit>) {
     edits.into_iter().for_each(|edit| host.act(Action::Edit(edit, Some(gesture))));
 }
 
-/// A button of a menu.
+/// An action in a menu.
 #[derive(Clone, Debug)]
 pub(super) struct Choice {
     pub(super) text: String,
     pub(super) edits: Vec<Edit>,
     pub(super) is_harm: bool,
-    /// Whether it stands among the less common ones, which are folded.
+    /// Whether the action is listed in the collapsed section for less common actions.
     pub(super) is_rare: bool,
 }
 
-/// Collects the choices that a goal or an embed allows.
+/// Collects the menu actions that the current goal or embed allows.
 pub(super) struct Choices<'a> {
     session: &'a Session,
     lab: &'a Lab,
@@ -67,7 +67,7 @@ impl<'a> Choices<'a> {
         self.offer("by_hand", say(text, self.lang, &[("by", &span(Touch::BY.0))]), vec![edit], is_harm);
     }
 
-    /// The choices for a node; `sides` are those of the partition on show.
+    /// Adds the actions for a node. `sides` are the groups of the current partition.
     pub(super) fn node(&mut self, node: &NodeFrame, sides: &[NodeSet]) {
         let (id, frame, run) = (node.id, self.lab.frame(), self.lab.run());
         let commands =
@@ -143,7 +143,7 @@ impl<'a> Choices<'a> {
         self.by_hand(words::PROPOSE, Edit::Write(id, Key(0), None), false);
     }
 
-    /// The choices for the nodes of a site.
+    /// Adds the actions for the nodes of a site.
     pub(super) fn site(&mut self, nodes: NodeSet, sides: &[NodeSet]) {
         let frame = self.lab.frame();
         let down = || nodes.iter().filter(|node| frame.nodes[node.index()].health != Health::Up);
@@ -161,7 +161,7 @@ impl<'a> Choices<'a> {
         }
     }
 
-    /// The choices for the link between two nodes or sites, each with its name.
+    /// Adds the actions for the link between two nodes or sites. Each end is given with its name.
     pub(super) fn link(&mut self, one: (NodeSet, &str), other: (NodeSet, &str)) {
         let (a, b) = (one.0, other.0);
         let cut = |from, to| Edit::Break(FaultType::Cut { from, to }.to_released(), Edit::FOR_GOOD);
@@ -183,7 +183,7 @@ impl<'a> Choices<'a> {
         }
     }
 
-    /// The choices for a message.
+    /// Adds the actions for a message in flight.
     pub(super) fn message(&mut self, flight: &Flight) {
         let hold = match flight.is_held(self.lab.frame().at) {
             true => (words::LET_GO, Touch::Release),
@@ -204,7 +204,7 @@ impl<'a> Choices<'a> {
         }
     }
 
-    /// A message that has arrived. The run changes from the time at which it was sent.
+    /// Adds the actions for a message that has already arrived. They change the run from the time at which it was sent.
     pub(super) fn past_message(&mut self, name: MessageName, sent: Time) {
         let drop = if self.lab.scenario().is_liar(name.from) { words::WITHHOLD } else { words::DROP };
         self.by_hand(drop, Edit::Intervene(Intervention::Drop { message: name.into(), at: sent }), true);
@@ -212,7 +212,7 @@ impl<'a> Choices<'a> {
         self.by_hand(words::DUPLICATE, Edit::Touch(name, Touch::Duplicate(Touch::BY)), false);
     }
 
-    /// The choices for a client that asks a node about a key.
+    /// Adds the menu actions that make a client write or read `key` through `node`.
     pub(super) fn client(&mut self, node: NodeId, key: Key) {
         self.by_hand(words::WRITE, Edit::Write(node, key, None), false);
         self.by_hand(words::READ, Edit::Read(node, key), false);

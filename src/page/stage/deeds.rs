@@ -1,4 +1,4 @@
-//! The outcomes of the requests in two labs over time: answered, refused, stale, lost.
+//! The request chart, which compares the outcomes of requests in two runs over time: answered, rejected, stale or lost.
 
 use super::labs::name;
 use crate::host::{Host, PanelProps};
@@ -9,14 +9,14 @@ use quorate::model::{Lang, Span, Text, Time};
 use quorate::session::{Lab, Session, Side};
 use yew::prelude::*;
 
-/// The most bars side by side.
+/// The maximum number of bars in the chart.
 const BARS_MAX: u64 = 60;
-/// The possible lengths of time for a bar, in ms.
+/// The durations that one bar can cover.
 const LENGTHS_MS: [u64; 12] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000];
-/// The height of a full bar, in its own units.
+/// The height of the tallest bar, in SVG user units.
 const HIGH: f64 = 24.0;
 
-/// An outcome: its name, its CSS class, and its number in a bucket.
+/// A series of the chart: the outcome's name, its CSS class and a function that reads its count from a bucket.
 type Count = (Text, &'static str, fn(&Bucket) -> u32);
 
 const COUNTS: [Count; 4] = [
@@ -26,7 +26,7 @@ const COUNTS: [Count; 4] = [
     (texts::COL_LOST, "lost", |bucket| bucket.lost),
 ];
 
-/// The outcomes of a complete run.
+/// The outcomes of a complete run's client requests, and their counts for each bar of the chart.
 struct Counted {
     deeds: Deeds,
     bars: Vec<Bucket>,
@@ -39,7 +39,7 @@ pub(crate) fn DeedStrip(props: &PanelProps) -> Html {
     let (now, end) = host.read(|session| (session.frame().at, session.end().max(Time(1))));
     let length = length(end);
     let known = use_mut_ref(|| [None::<Counted>, None]);
-    // While runs are being computed the old ones stay on show, and so do their outcomes.
+    // While new runs are being computed, the old runs and their outcomes stay on screen.
     let counted = use_mut_ref(|| [None::<u64>, None]);
     host.read(|session| {
         for side in [Side::First, Side::Second].into_iter().filter(|_| session.computing().is_none()) {
@@ -69,7 +69,7 @@ pub(crate) fn DeedStrip(props: &PanelProps) -> Html {
     }
 }
 
-/// The shortest length for which the bars of the run are not too many.
+/// Returns the shortest bucket duration that keeps the number of bars within the limit.
 fn length(end: Time) -> Span {
     let fits = |ms: &&u64| end.0.div_ceil(**ms * 1_000) <= BARS_MAX;
     Span::ms(LENGTHS_MS.iter().find(fits).copied().unwrap_or(60_000))
@@ -104,7 +104,8 @@ fn row(
     let label = say(texts::STRIP_NAME, lang, &values);
     let wide = bars.len() as f64;
     let high = |n: u32| f64::from(n) * HIGH / f64::from(most.max(1));
-    // Answers stand on the line, with stale and lost ones darker inside; refusals hang below it.
+    // Answered requests are drawn above the axis, with stale and lost ones in a darker shade. Rejected requests are
+    // drawn below it.
     let path = |of: fn(&Bucket) -> u32, down: bool| {
         let mut path = String::new();
         for (place, bucket) in bars.iter().enumerate().filter(|(_, bucket)| of(bucket) > 0) {

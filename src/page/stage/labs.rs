@@ -1,4 +1,4 @@
-//! One stage, or two side by side with the outcomes of their requests below.
+//! Shows one run's diagram, or two diagrams side by side with the request chart below them.
 
 use super::Stage;
 use super::deeds::DeedStrip;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct LabsProps {
     pub(crate) panel: PanelProps,
-    /// Whether the inspector shows the logs; `None`: there are no details around the stage.
+    /// Whether the inspector shows the logs, or `None` outside the Details view.
     #[prop_or_default]
     pub(crate) has_logs_beside: Option<bool>,
 }
@@ -29,7 +29,8 @@ pub(crate) fn Labs(LabsProps { panel: props, has_logs_beside }: &LabsProps) -> H
     let (version, lang) = (*version, *lang);
     let two = host.read(|session| session.lab(Side::Second).is_some());
     if !two {
-        // The details have the votes. On a phone they are on another sheet, and code may be in their place.
+        // The Details view has its own votes bar. However, a phone shows it on another panel, and the code editor
+        // may replace it.
         let has_script = host.read(|session| session.scenario().has_script());
         let has_votes = has_logs_beside.is_some() && !has_script && dom::media("(min-width: 761px)");
         let has_logs_beside = has_logs_beside.unwrap_or_default();
@@ -57,7 +58,7 @@ pub(crate) fn Labs(LabsProps { panel: props, has_logs_beside }: &LabsProps) -> H
     }
 }
 
-/// The name of a lab: its protocol, or the name of the fork.
+/// Returns the name of a displayed run, which is the name of its protocol or of the fork.
 pub(crate) fn name(session: &Session, side: Side, lang: Lang) -> String {
     match session.scenario().fork().filter(|_| side == Side::Second) {
         Some(fork) if fork.name.is_empty() => texts::FORK.get(lang).to_owned(),
@@ -66,15 +67,15 @@ pub(crate) fn name(session: &Session, side: Side, lang: Lang) -> String {
     }
 }
 
-/// The traces of the first run and its fork, once both are computed.
+/// Returns the traces of the first run and of its fork (an edited copy shown beside it), once both are computed.
 fn forked(session: &Session) -> Option<(&Trace, &Trace)> {
     session.scenario().fork()?;
     let both = (session.first().run().trace(), session.lab(Side::Second)?.run().trace());
     session.computing().is_none().then_some(both)
 }
 
-/// The time at which a fork begins to differ from the first run. `None`: there is no fork, or it is being computed;
-/// `Some(None)`: both runs are the same.
+/// Returns the time at which a fork diverges from the first run, or `Some(None)` if the runs are identical. Returns
+/// `None` if there is no fork or it is still being computed.
 #[hook]
 pub(crate) fn use_parting(host: &Host) -> Option<Option<Time>> {
     let runs = host.read(|session| forked(session).map(|(first, fork)| (first.digest(), fork.digest())));
@@ -82,7 +83,7 @@ pub(crate) fn use_parting(host: &Host) -> Option<Option<Time>> {
     *use_memo(runs, move |_| host.read(|session| forked(session).map(|(first, fork)| first.parts_from(fork))))
 }
 
-/// How a fork differs from the first run: until when both are the same, and what comes of it.
+/// Shows when a fork (an edited copy of the run) diverges from the first run, and how their outcomes differ.
 #[component]
 fn Parting(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
@@ -121,8 +122,8 @@ fn Parting(props: &PanelProps) -> Html {
     }
 }
 
-/// The heading of a lab: a button with its name, which gives it the focus; for the second lab also a menu of
-/// protocols and a button to close it.
+/// Renders the heading of a run, with a button that focuses the run. The second run also gets a close button, and a
+/// protocol picker or a field for the fork's name.
 fn head(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;

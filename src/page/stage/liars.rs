@@ -1,5 +1,4 @@
-//! The parts of a menu that make a node lie, or change a liar's message. They belong to the part of the page that is
-//! fetched later.
+//! The menu items that make a node Byzantine or falsify a Byzantine node's message. This module is loaded lazily.
 
 use super::sites::arrange;
 use crate::canvas::words;
@@ -10,7 +9,8 @@ use quorate::session::{Arrange, Session};
 use quorate::sim::MessageName;
 use yew::prelude::*;
 
-/// Buttons that give a node a twin; for a liar, those that make it mislead clients, and remove all twins.
+/// Renders the button that gives an honest node a twin. For a Byzantine node, renders the buttons that toggle false
+/// replies to clients and remove all twins.
 pub(super) fn of_node(host: &Host, node: NodeId, close: &Callback<()>, lang: Lang) -> Option<Html> {
     let offers = host.read(|session| {
         let (scenario, answers) = (session.scenario(), Lie::Answers { from: node });
@@ -31,7 +31,7 @@ pub(super) fn of_node(host: &Host, node: NodeId, close: &Callback<()>, lang: Lan
     buttons(host, offers, close)
 }
 
-/// Buttons that change a message in flight, if its sender lies.
+/// Renders the buttons that falsify a message in flight, if its sender is Byzantine.
 pub(super) fn of_message(host: &Host, name: MessageName, close: &Callback<()>, lang: Lang) -> Option<Html> {
     let offers = host.read(|session| {
         let (scenario, run) = (session.scenario(), session.run());

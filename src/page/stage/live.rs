@@ -1,4 +1,5 @@
-//! The state of a stage between two renders. It paints each frame, and notices when Yew has to render again.
+//! The diagram state that persists between renders. It paints each animation frame and detects when Yew must render
+//! again.
 
 use super::sentence::Sentence;
 use super::{StageProps, Tapping};
@@ -14,37 +15,39 @@ use quorate::session::{Lab, Selection, Session, Side};
 use quorate::tell::Said;
 use yew::NodeRef;
 
-/// While the run plays, the nodes are rendered at most this often, in ms.
+/// The minimum interval between renders of the nodes during playback.
 const RENDER_MS: f64 = 60.0;
 
-/// What the story's present step adds to the picture.
+/// What the current narration step highlights in the diagram.
 #[derive(Clone, Copy, Default)]
 struct Told {
-    /// The event at which the nodes are pointed out.
+    /// The index of the event at which the highlights apply.
     event: u32,
     shown: NodeSet,
-    /// Outside a story, the narrator points out a node only for its wrong step.
+    /// Whether the nodes are highlighted because they caused a failure. Without a story, the narration highlights
+    /// nodes for no other reason.
     is_blamed: bool,
     message: Option<quorate::sim::MessageName>,
     violation: Option<usize>,
     view: View,
 }
 
-/// The state that is kept from frame to frame.
+/// The diagram state that persists between animation frames.
 #[derive(Default)]
 pub(super) struct Live {
-    /// The lab that it shows.
+    /// Which of the two compared runs the diagram shows.
     pub(super) side: Side,
-    /// Whether a story is told, so that the sentence is shown elsewhere.
+    /// Whether the diagram is in the narrated view, which shows the caption elsewhere.
     pub(super) told: bool,
-    /// Whether the votes stand beside the picture.
+    /// Whether the votes bar is shown next to the diagram.
     pub(super) has_votes: bool,
     pub(super) has_logs_beside: bool,
     is_figure: bool,
     shows_overlap: bool,
     pub(super) tapping: Option<Tapping>,
     is_presented: bool,
-    /// Whether the story that was opened narrates votes. The diagram keeps them after an edit.
+    /// Whether the opened story discusses votes. If so, the diagram keeps showing which nodes voted, even after an
+    /// edit removes the story.
     narrates_votes: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
@@ -53,31 +56,31 @@ pub(super) struct Live {
     pub(super) view: View,
     pub(super) clocks: Clocks,
     excerpt: Excerpt<'static>,
-    /// The nodes that were taken down in the view of the quorums.
+    /// The nodes that the user has taken down in the Quorums view.
     pub(super) down: NodeSet,
-    /// Whether there was a partition at the present size; from then on nodes glide to their places.
+    /// Whether a partition has been shown at the current size. If so, node movements are animated.
     pub(super) has_parted: bool,
-    /// The scenario that was opened when the stage was last rendered.
+    /// The scenario that was open at the last render.
     opened: std::rc::Weak<Scenario>,
     story: Told,
     size: (f64, f64),
-    /// The size of the page's letters, relative to a desktop screen.
+    /// The page's font size relative to that of a desktop screen.
     letters: f64,
     lang: Lang,
     /// Whether reduced motion is preferred.
     is_still: bool,
     palette: Palette,
     surface: Option<Surface>,
-    /// Whether the drawing has changed since it was rendered, and when that was.
+    /// Whether the drawing has changed since the last render, and the time of that render in ms.
     rendered: (bool, f64),
 }
 
-/// The lab on a side.
+/// Returns the run shown on `side`, or the focused run if that side is empty.
 pub(super) fn lab(session: &Session, side: Side) -> &Lab {
     session.lab(side).unwrap_or_else(|| session.focused())
 }
 
-/// Whether the weights make a difference, as votes or as initial values.
+/// Returns whether the nodes' weights affect the run, either as voting weights or as initial values.
 pub(crate) fn has_weights(lab: &Lab) -> bool {
     quorate::view::weights_matter(lab.run().spec(), lab.layout()) || lab.layout().has_numbers
 }
@@ -90,20 +93,20 @@ impl Live {
         Self { side, told, is_figure, shows_overlap, is_presented, excerpt, ..Self::default() }
     }
 
-    /// Whether the [Sequence view](super::sequence) stands in the place of the drawing.
+    /// Returns whether the [Sequence view](super::sequence) replaces the cluster diagram.
     pub(super) fn has_strip(&self) -> bool {
         self.view == View::Sequence && !self.is_figure
     }
 
-    /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
-    /// focus.
+    /// Returns the selection if it applies to this diagram. Selected messages and violations apply only to the
+    /// focused run.
     pub(super) fn selection(&self, session: &Session) -> Selection {
         let selection = session.selection();
         let of_both = matches!(selection, Selection::Node(_) | Selection::Fault(_));
         if of_both || session.focus() == self.side { selection } else { Selection::Nothing }
     }
 
-    /// The colours or the wish for reduced motion may have changed.
+    /// Rereads the colours and the reduced-motion preference.
     pub(super) fn look_again(&mut self) {
         self.is_still = dom::reduced_motion();
         self.palette.expire();
@@ -146,7 +149,7 @@ impl Live {
         if let Some(step) = session.live_step() {
             (story.event, story.shown) = (session.frame().event, step.nodes);
         }
-        // The menu of a node belongs to the scene.
+        // A node's menu is only available in the Scene view.
         let is_asked = matches!(session.selection(), Selection::Node(_));
         if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
             // A change that is made in the Sequence view is shown there.
@@ -158,7 +161,7 @@ impl Live {
             story.view = View::Sequence;
         }
         if self.is_figure {
-            // It keeps its view, and points out no nodes for a caption that it does not show.
+            // A figure keeps its view, and does not highlight nodes because it shows no caption.
             story = Told { violation: story.violation, event: story.event, ..Told::default() };
         }
         if story.view != self.story.view {
@@ -207,7 +210,7 @@ impl Live {
         sight
     }
 
-    /// Draws the moment on show. Returns whether drawing or sentence have changed.
+    /// Updates the drawing and the caption for the playhead. Returns whether either has changed.
     fn set(&mut self, host: &Host, session: &Session) -> bool {
         if self.has_strip() {
             self.stage = Stage::default();
@@ -246,19 +249,19 @@ impl Live {
         }
         let (is_new, since) = (self.rendered.0, dom::now_ms() - self.rendered.1);
         if is_new && is_playing && since < RENDER_MS {
-            // The run may hold still now, and the change must not be forgotten.
+            // Request another frame so that the change is still rendered if playback stops now.
             host.repaint();
             return false;
         }
         is_new
     }
 
-    /// The message, wall or link at a point.
+    /// Returns the message, partition or link at a point.
     pub(super) fn at(&self, session: &Session, point: (f64, f64)) -> Option<Target> {
         self.stage.at(&self.sight(session), self.is_still, point)
     }
 
-    /// The area of a target: left, top, width and height.
+    /// Returns the left, top, width and height of a tappable element in the diagram.
     pub(super) fn area(&self, session: &Session, target: Target) -> Option<[f64; 4]> {
         self.stage.area(&self.sight(session), target)
     }

@@ -1,4 +1,4 @@
-//! The stage: the picture of the moment, which is also its control, and a sentence about what happens.
+//! The interactive diagram of the cluster at the playhead, with a caption that says what is happening.
 
 pub(crate) mod choices;
 pub(crate) mod deeds;
@@ -38,51 +38,53 @@ pub(crate) struct StageProps {
     pub(crate) host: Host,
     pub(crate) version: u32,
     pub(crate) lang: Lang,
-    /// The lab that it shows.
+    /// Which of the two compared runs to show.
     #[prop_or_default]
     pub(crate) side: Side,
-    /// Whether a story is told around the stage, which then has no sentence or button of its own.
+    /// Whether the diagram is in the narrated view, where it has no caption or play button of its own.
     #[prop_or_default]
     pub(crate) told: bool,
-    /// Whether the votes stand beside it, so that it needs no buttons for them.
+    /// Whether the votes bar is shown next to the diagram, which then needs no weight buttons.
     #[prop_or_default]
     pub(crate) has_votes: bool,
-    /// Whether it is shown to an audience, in Present mode or on a slide.
+    /// Whether the diagram is shown to an audience, in Present mode or on a slide.
     #[prop_or_default]
     pub(crate) is_presented: bool,
-    /// Whether the inspector beside it shows the logs.
+    /// Whether the inspector next to the diagram shows the logs.
     #[prop_or_default]
     pub(crate) has_logs_beside: bool,
-    /// Whether it is the diagram of a figure, which has no controls of its own.
+    /// Whether the diagram belongs to a figure and therefore has no controls of its own.
     #[prop_or_default]
     pub(crate) is_figure: bool,
-    /// Whether that figure is about the overlap of two quorums.
+    /// Whether the figure illustrates the overlap of two quorums.
     #[prop_or_default]
     pub(crate) shows_overlap: bool,
-    /// What the reader of that figure can tap.
+    /// The tap state and handler, if the figure is interactive.
     #[prop_or_default]
     pub(crate) tapping: Option<Tapping>,
-    /// The playback buttons, if they stand in the bar below the diagram.
+    /// The playback buttons, if they are shown in the bar below the diagram.
     #[prop_or_default]
     pub(crate) controls: Option<Html>,
 }
 
-/// The reader's part in a Quorums figure.
+/// The state and tap handler of an interactive Quorums figure.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Tapping {
     /// The nodes that were taken down or brought back.
     pub(crate) toggled: NodeSet,
-    /// The nodes that were toggled in each group, if the reader picks two groups instead.
+    /// The nodes whose membership the reader has toggled in each of two candidate quorums, or `None` if taps take
+    /// nodes down instead.
     pub(crate) picks: Option<[NodeSet; 2]>,
     pub(crate) hint: String,
     pub(crate) on_tap: Callback<Target>,
 }
 
-/// The voters and the hue of the round that is selected in the Sequence view, for the votes bar.
+/// The nodes that voted in the round selected in the Sequence view, and that round's colour index. The votes bar
+/// highlights them.
 #[derive(Default)]
 pub(crate) struct ChosenRound(pub(crate) Cell<Option<(NodeSet, u8)>>);
 
-/// The record with which a round begins that the Sequence view is to select.
+/// The index of the first trace record of the round that the Sequence view should select.
 #[derive(Default)]
 pub(crate) struct WantedRound(pub(crate) Cell<Option<usize>>);
 
@@ -104,7 +106,7 @@ struct Open {
     from: Option<web_sys::SvgElement>,
 }
 
-/// What the handlers of a stage's events work on.
+/// The state shared by the diagram's event handlers.
 #[derive(Clone)]
 struct Hands {
     host: Host,
@@ -126,7 +128,7 @@ impl Hands {
         match deed {
             Deed::Weigh(node, more) | Deed::Tap(Target::Votes(node, more), _) => self.weigh(node, more),
             Deed::Tap(Target::Wall, from) => {
-                // The wall is about to go, and the focus must not go with it.
+                // The partition's element is about to be removed, so move the focus away from it.
                 from.iter().for_each(|wall| things::focus_beside(wall, false));
                 host.part(Parting::Heal);
             }
@@ -155,7 +157,7 @@ impl Hands {
                 .copied()
                 .filter(|_| has_weights(session.focused()))
         });
-        // A cluster's votes are changed beside its table.
+        // A real cluster's votes are edited next to its fault-tolerance table.
         let has_table =
             self.live.borrow().told && self.host.read(|session| session.scenario().cluster.is_some());
         let Some(weight) = weight.filter(|_| !has_table) else { return };
@@ -163,7 +165,8 @@ impl Hands {
         self.host.set(Parameter::Weight(node), weight.into(), None);
     }
 
-    /// Opens a menu. The run waits meanwhile, unless the menu is about a node of the workbench, which one may watch.
+    /// Opens a menu and pauses playback. A node's menu in the Details view does not pause, so that the user can
+    /// watch the node.
     fn ask(&self, open: Open) {
         let (host, told) = (&self.host, self.live.borrow().told);
         if told || !matches!(open.about, Target::Node(_)) {
@@ -199,7 +202,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let open = use_state_eq(|| None::<Open>);
     use_painting(props, &live, (width, height));
     let hands = Hands { host: host.clone(), live: live.clone(), open: open.setter() };
-    // It stays the same, so that only what has changed is rendered again.
+    // Keep the callback stable so that unchanged children are not rendered again.
     let on_deed = {
         let hands = hands.clone();
         use_callback((), move |deed, ()| hands.act(deed))
@@ -212,7 +215,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         live.tapping.clone_from(&props.tapping);
         live.follow(host, session, (width, height), letters, lang);
         let chosen = selected_target(&live, session);
-        // A menu goes when something else is selected, or the run goes on without its subject.
+        // The menu closes when something else is selected, or when playback continues without its subject.
         let is_playing = session.playback().playing;
         let stays = |about: &Target| match matches!(about, Target::Node(_) | Target::Message(_)) {
             true => chosen == Some(*about),
@@ -399,7 +402,7 @@ fn targets_and_descriptions(
     is_playing: bool,
     is_inert: bool,
 ) -> (Vec<Thing>, Html) {
-    // Messages cannot be aimed at while they come and go.
+    // Messages are not selectable during playback because they appear and disappear too quickly.
     let things =
         drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
     let is_left_out =

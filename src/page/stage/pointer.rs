@@ -1,4 +1,5 @@
-//! Mouse and finger on the picture: a swipe splits the network, a node is dragged to a site, and a tap finds a message, a link or the wall.
+//! Mouse and touch gestures on the diagram. A swipe partitions the network, a drag moves a node to a site, and a
+//! tap selects a message, link or partition.
 
 use super::Hands;
 use super::things::Deed;
@@ -12,20 +13,20 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The length from which a press is no tap any more, and that from which it is a swipe, in px.
+/// The distance that a pressed pointer may move and still count as a tap.
 const SLIP: f64 = 12.0;
 const SWIPE: f64 = 50.0;
 
 type Point = (f64, f64);
 
-/// The listeners of the picture's field.
+/// The diagram's pointer event listeners.
 pub(super) struct Pointer {
     pub(super) down: Callback<PointerEvent>,
     pub(super) moved: Callback<PointerEvent>,
     pub(super) up: Callback<PointerEvent>,
     pub(super) left: Callback<PointerEvent>,
     pub(super) click: Callback<MouseEvent>,
-    /// The line that shows a swipe, or the link under the mouse.
+    /// The SVG path that traces the swipe in progress or highlights the network link under the mouse.
     pub(super) guide: NodeRef,
 }
 
@@ -33,9 +34,9 @@ struct Press {
     hands: Hands,
     field: NodeRef,
     guide: NodeRef,
-    /// Where the pointer went down, while it is down.
+    /// The position at which the current press began.
     from: Cell<Option<Point>>,
-    /// Whether the last press has slipped, so that its click is no tap.
+    /// Whether the last press moved too far for its click to count as a tap.
     has_slipped: Cell<bool>,
 }
 
@@ -101,15 +102,15 @@ impl Press {
             return self.show("pic-guide link-at", line);
         };
         if (to.0 - from.0).hypot(to.1 - from.1) > SLIP && !self.has_slipped.replace(true) {
-            // From here on the click goes to the field, not to the node on which the swipe began.
+            // Capture the pointer so that the click goes to the container, not to the node where the swipe began.
             let _ = self.field.cast::<Element>().map(|field| field.set_pointer_capture(event.pointer_id()));
         }
         let class = if self.dropped(from, to).is_some() { "pic-guide carried" } else { "pic-guide" };
         self.show(class, self.has_slipped.get().then_some((from, to)));
     }
 
-    /// What a drag from one point to another does, if it carries a node. Where there are no sites yet, it does so only
-    /// onto another node; any other drag is a swipe.
+    /// Returns the node move that a drag performs, or `None` if the drag is a swipe. If there are no sites yet, a
+    /// node can only be dropped onto another node.
     fn dropped(&self, from: Point, to: Point) -> Option<Parting> {
         let Hands { host, live, .. } = &self.hands;
         let (may, has_sites) =

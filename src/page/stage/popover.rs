@@ -1,4 +1,4 @@
-//! The menu beside a node, a link, a message or a client. It belongs to the part of the page that is fetched later.
+//! The popover menu for a node, link, message or client. This module is loaded lazily.
 
 use super::choices::{self, Choice, Choices};
 use super::{liars, sites};
@@ -22,12 +22,12 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The distance of the menu from its subject and from the edges, in px.
+/// The gap between the menu and the tapped element, and between the menu and the diagram's edges.
 const GAP: f64 = 8.0;
-/// The most links of a node that its menu lists.
+/// The maximum number of links that a node's menu can list.
 const LINKS_MAX: usize = 14;
 
-/// The menu, as long as its subject exists.
+/// Renders the context menu of a tapped diagram element, or nothing if the element no longer exists.
 pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     let lang = host.lang();
     let Some(About { title, sub, why, choices, node }) =
@@ -76,7 +76,8 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     }
 }
 
-/// The fields of a message, the rules behind an answer, or a leader's view of its followers.
+/// Renders the details in a context menu: a message's fields, the protocol rules that produced a reply, or a
+/// leader's replication progress.
 fn contents(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Html> {
     let lab = session.lab(place.side)?;
     let run = lab.run();
@@ -172,7 +173,7 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
         }
         Target::Client(client) => {
             let plan = lab.scenario().clients.get(usize::from(client.0));
-            // It asks the node that it is bound to, or else the one that is most likely to answer.
+            // Use the client's configured node, or else the node that is most likely to reply.
             let fitness = |node: &&NodeFrame| (node.health == Health::Up, node.leads, node.epoch);
             let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
@@ -199,7 +200,8 @@ fn button(host: &Host, place: &Place, choice: &Choice) -> Html {
     html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_harm.then_some("harm"))} {onclick}>{ &choice.text }</button> }
 }
 
-/// Buttons for the faults of a node that have a manner.
+/// Renders the buttons that shut a node down cleanly, cut its power or pause its failover agent, where they apply
+/// to the node.
 fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
     let [may, has_cache, has_agent] = host.read(|session| {
         let lab = session.focused();
@@ -247,7 +249,7 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     })
 }
 
-/// Buttons for the menus of a node's links, which are not drawn while they work.
+/// Renders buttons that open the menus of a node's links, because healthy links are not drawn.
 fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
     let others = host.read(|session| session.may_edit("faults").then(|| session.run().neighbours(node)))?;
     let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LINKS_MAX)?;
@@ -261,7 +263,7 @@ fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
     )
 }
 
-/// A field for the node's own name.
+/// Renders the text field that renames a node.
 fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let may = |session: &Session| {
         session.may_rename()
@@ -288,7 +290,8 @@ struct PopoverProps {
     children: Html,
 }
 
-/// The top left corner of a menu of some size: beside its subject, and as far from the middle as there is room.
+/// Returns the top left corner for a menu of the given size. The menu is placed next to its subject, as far from
+/// the diagram's centre as possible.
 fn corner(place: &Place, (wide, high): (f64, f64)) -> (f64, f64) {
     let ([left, top, width, height], size) = (place.area, place.size);
     let (x, y) = (left + (width - wide) / 2.0, top + (height - high) / 2.0);
@@ -333,7 +336,7 @@ fn Popover(props: &PopoverProps) -> Html {
             }
         });
     }
-    // A menu that the mouse has opened does not have the focus.
+    // Listen on the window, because a menu opened with the mouse does not have the focus.
     use_effect_with(place.close.clone(), |close| {
         let close = close.clone();
         let heard = move |event: Event| {
@@ -355,7 +358,7 @@ fn Popover(props: &PopoverProps) -> Html {
             }
         })
     };
-    // A click may unfold a part, after which the menu needs more room.
+    // A click may expand a section, after which the menu must be repositioned.
     let onclick = Callback::from(move |_: MouseEvent| dom::after(0, stand.clone()));
     html! {
         <div class="pic-popover" ref={node} role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>

@@ -1,4 +1,4 @@
-//! What a leader knows about the logs of its followers.
+//! A table of a leader's replication progress for each follower.
 
 use crate::canvas::words::{PROGRESS_AT, PROGRESS_OF};
 use crate::host::Host;
@@ -8,7 +8,8 @@ use quorate::session::Lab;
 use quorate::sim::Health;
 use yew::prelude::*;
 
-/// A table of `nextIndex` and `matchIndex`, with a column for each follower; `None` if the node keeps neither.
+/// Renders `nextIndex` and `matchIndex` with one column per follower, or returns `None` if the node has crashed or
+/// does not track them.
 pub(crate) fn table(host: &Host, lab: &Lab, node: NodeId) -> Option<Html> {
     lab.frame().nodes.get(node.index()).filter(|own| own.health != Health::Crashed)?;
     let followers = Some(lab.run().card(node).progress).filter(|all| !all.is_empty())?;

@@ -1,4 +1,4 @@
-//! The sentence below the stage of the workbench. While the run plays, it changes only after there was time to read it.
+//! The caption below the diagram in the Details view. During playback, each caption stays long enough to be read.
 
 use super::live::lab;
 use super::ties::tied;
@@ -12,21 +12,21 @@ use quorate::view::{Caption, Mood, Told};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// While votes are counted, a sentence may be replaced after this time, in ms.
+/// The minimum display time of a caption while votes are being counted.
 const COUNT_MS: f64 = 350.0;
 
 #[derive(Default)]
 pub(super) struct Sentence {
     caption: Caption,
-    /// Wall time, event and language of the present sentence.
+    /// The wall-clock time, event index and language of the current caption.
     said: (f64, u32, Lang),
-    /// The scenario that was opened, and whether anybody has moved on in it.
+    /// The scenario that was open at the last update, kept to detect when the user opens another one.
     opened: Option<Rc<Scenario>>,
     started: bool,
 }
 
 impl Sentence {
-    /// Whether the scenario is at its start and nobody has moved on yet.
+    /// Returns whether the scenario has been neither played nor moved from its start since it was opened.
     pub(super) fn is_fresh(&mut self, session: &Session, side: Side) -> bool {
         if !self.opened.as_ref().is_some_and(|opened| Rc::ptr_eq(opened, session.opened())) {
             self.opened = Some(Rc::clone(session.opened()));
@@ -37,7 +37,7 @@ impl Sentence {
         !self.started
     }
 
-    /// Moves on to the moment on show. Returns whether the sentence has changed.
+    /// Updates the caption for the playhead. Returns whether the caption has changed.
     pub(super) fn follow(&mut self, host: &Host, session: &Session, side: Side, lang: Lang) -> bool {
         let lab = lab(session, side);
         let (frame, playing) = (lab.frame(), session.playback().playing);
@@ -55,10 +55,10 @@ impl Sentence {
             }
         }
         let scenario = session.scenario();
-        // The second stage describes its protocol, so that the scenario's text is not repeated.
+        // The second diagram describes its protocol so that the scenario's text is not repeated.
         let beside = side == Side::Second && session.lab(Side::Second).is_some();
         let text = if beside { lab.run().spec().summary.get(lang) } else { scenario.text.get(lang) };
-        // The narrator's sentence is of its own moment. After that, what happens is told plainly.
+        // The narrator's caption applies only to its own moment. Later events get a plain description.
         let telling = narrated.then(|| session.telling(lang)).flatten();
         let is_past = telling.as_ref().is_some_and(|telling| telling.stop.at < frame.at);
         if is_past && (self.said.1 == frame.event || now - self.said.0 < COUNT_MS) && self.said.2 == lang {

@@ -1,5 +1,5 @@
-//! Sites and duties in the menus of the picture, and what dropping a node does. It belongs to the part of the page that
-//! is fetched later.
+//! The menu controls for sites and node configuration, and the handler for dragging a node to a site. This module
+//! is loaded lazily.
 
 use crate::canvas::words;
 use crate::controls::{NumberBox, TextBox};
@@ -13,12 +13,13 @@ use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Makes a change, or says why a name is refused.
+/// Applies a change to the topology, or shows an error if a name is invalid.
 pub(crate) fn arrange(host: &Host, change: &Arrange) {
     host.perform(Intent::Arrange(change.clone()));
 }
 
-/// Moves a node to the site on which it was dropped. On a node without a site, or on nothing, it makes a new one.
+/// Moves a node to the site on which it was dropped. Dropping it on empty space, or on a node that has no site,
+/// creates a new site.
 pub(crate) fn drop_node(host: &Host, node: NodeId, onto: Option<Target>) {
     let change = host.read(|session| {
         let (sites, mut nodes) = (&session.scenario().sites, NodeSet::only(node));
@@ -38,10 +39,11 @@ fn field(label: Text, lang: Lang, control: Html) -> Html {
     html! { <label class="pic-votes">{ label.get(lang) }{ control }</label> }
 }
 
-/// A node's site, and those of its duties that the protocol knows.
+/// Renders the controls for a node's site and for the configuration that the protocol supports, such as arbiter and
+/// priority.
 pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let scenario = host.read(|session| session.may_rename().then(|| Rc::clone(session.scenario())))?;
-    // A twin has no site and no duties of its own.
+    // A twin has no site or configuration of its own.
     scenario.weights.get(node.index())?;
     let own = scenario.sites.iter().find(|site| site.nodes.contains(node));
     let send = {
@@ -58,7 +60,7 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let tick = |label: Text, checked: bool, onchange: Callback<Event>| {
         field(label, lang, html! { <input type="checkbox" {checked} {onchange} /> })
     };
-    // The duties of a real cluster's nodes are set beside its table.
+    // A real cluster's nodes are configured next to its fault-tolerance table.
     let heeds = Some(scenario.entry.heeds).filter(|_| scenario.cluster.is_none());
     let (is_arbiter, is_first) = (scenario.arbiters.contains(node), scenario.leader == Some(node));
     let is_learner = scenario.weights.get(node.index()) == Some(&0);
@@ -95,7 +97,7 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     )
 }
 
-/// A site's name, its latencies to the others, and a button that removes it.
+/// Renders the controls for a site's name and its latencies to other sites, and a button that removes it.
 pub(super) fn of_site(host: &Host, place: usize, close: &Callback<()>, lang: Lang) -> Option<Html> {
     let sites = host.read(|session| session.may_rename().then(|| session.scenario().sites.clone()))?;
     let own = sites.get(place)?.name.clone();
@@ -120,7 +122,7 @@ pub(super) fn of_site(host: &Host, place: usize, close: &Callback<()>, lang: Lan
     })
 }
 
-/// A box for the latency from one site to another.
+/// Renders the input for the latency between two sites.
 pub(super) fn latency(host: &Host, ends: [usize; 2], lang: Lang) -> Option<Html> {
     let (between, value) = host.read(|session: &Session| {
         let scenario = session.may_rename().then(|| session.scenario())?;

@@ -1,4 +1,4 @@
-//! A drawing as SVG elements. What can be tapped can also be focused, and has a name for screen readers.
+//! Renders a drawing as SVG elements. Every tappable element is also focusable and has a name for screen readers.
 
 use crate::canvas::shapes::{element, elements};
 use quorate::draw::{Shape, Target, Thing};
@@ -7,15 +7,17 @@ use wasm_bindgen::JsCast as _;
 use web_sys::SvgElement;
 use yew::prelude::*;
 
-/// The most nodes that can each be reached with Tab; in larger clusters only one can. The arrow keys reach everything.
+/// Up to this many nodes, every node is a tab stop. Larger clusters have only one. The arrow keys always reach
+/// every element.
 const STOPS_MAX: usize = 12;
 
-/// What a person does to a thing.
+/// A user's action on an element of the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Deed {
-    /// Taps it; by keyboard, on this element.
+    /// A tap on a diagram element. After keyboard activation, the second field is the SVG element to which the
+    /// focus returns.
     Tap(Target, Option<SvgElement>),
-    /// Gives a node one vote more, or one fewer.
+    /// Increases (`true`) or decreases (`false`) a node's weight by one.
     Weigh(NodeId, bool),
 }
 
@@ -24,7 +26,7 @@ pub(super) struct LayersProps {
     pub(super) shapes: Vec<Shape>,
 }
 
-/// Layers of a drawing, of which only those that change are rendered again.
+/// The layers of a drawing. Only the layers that change are rendered again.
 #[component]
 pub(super) fn Layers(props: &LayersProps) -> Html {
     props.shapes.iter().map(|shape| html! { <Layer shape={shape.clone()} /> }).collect()
@@ -44,10 +46,10 @@ fn Layer(props: &LayerProps) -> Html {
 pub(super) struct ThingsProps {
     pub(super) things: Vec<Thing>,
     pub(super) chosen: Option<Target>,
-    /// Whether a tap selects a thing.
+    /// Whether a tap selects an element.
     #[prop_or(true)]
     pub(super) can_choose: bool,
-    /// The thing at which Tab stops while none is chosen; by default the first.
+    /// The element that the Tab key focuses while nothing is selected. Defaults to the first element.
     #[prop_or_default]
     pub(super) stop: Option<Target>,
     pub(super) on_deed: Callback<Deed>,
@@ -62,7 +64,7 @@ pub(super) fn Things(props: &ThingsProps) -> Html {
     let buttons = things.iter().enumerate().map(|(place, thing)| {
         let is_body = matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Site(_) | Target::Member(..));
         let is_stop = thing.target == Target::Wall || is_body && are_few || first == place;
-        // The things of a sequence diagram shift as it scrolls, and must keep the focus.
+        // Use stable keys so that elements keep the focus when a sequence diagram scrolls.
         let key = attribute(&thing.shape, "data-key").unwrap_or_else(|| place.to_string());
         html! { <Button {key} thing={thing.clone()} is_chosen={can_choose.then_some(*chosen == Some(thing.target))} {is_stop} {on_deed} /> }
     });
@@ -124,7 +126,7 @@ fn Button(props: &ButtonProps) -> Html {
             let Some(here) = event.target().and_then(|target| target.dyn_into::<SvgElement>().ok()) else {
                 return;
             };
-            // These keys zoom the page and leave it.
+            // Leave the browser's zoom and navigation shortcuts alone.
             if event.ctrl_key() || event.meta_key() || event.alt_key() {
                 return;
             }
@@ -166,7 +168,7 @@ fn Button(props: &ButtonProps) -> Html {
     }
 }
 
-/// Moves the focus to the next or the previous thing.
+/// Moves the focus to the next or previous element, wrapping around at the ends.
 pub(super) fn focus_beside(here: &SvgElement, is_next: bool) {
     let parent = here.parent_element();
     let there = match is_next {

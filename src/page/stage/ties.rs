@@ -1,4 +1,5 @@
-//! Ties sentence and picture: names, values and epochs have their colour, and pointing at one lights the other.
+//! Links captions to the diagram. Node names, values and epochs have the same colour in both, and hovering over one
+//! highlights its counterpart.
 
 use crate::controls::terms::explained;
 use crate::platform::dom::{self, Listener};
@@ -9,7 +10,7 @@ use wasm_bindgen::JsCast as _;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A sentence about the moment that a lab shows.
+/// Renders a caption whose node names, values and epochs are linked to the run's diagram.
 pub(crate) fn tied(sentence: &str, lab: &Lab, lang: Lang) -> Html {
     let sentence = lab.layout().names(lang).apply(sentence);
     let sight = Sight::new(lab.layout(), lab.run(), lab.frame(), lang, (0.0, 0.0));
@@ -24,7 +25,8 @@ pub(crate) fn tied(sentence: &str, lab: &Lab, lang: Lang) -> Html {
     html! { <span>{ for pieces }{ explained(&sentence[done..], lang) }</span> }
 }
 
-/// Lights what belongs to the thing under the pointer, until the listener is dropped.
+/// Installs a listener that highlights the diagram shapes for a hovered caption word, and the caption words for a
+/// hovered shape.
 pub(super) fn listen() -> Option<Listener> {
     let document = dom::document()?;
     Some(Listener::new(&document.clone(), "pointerover", move |event| {

@@ -1,4 +1,4 @@
-//! The bar below the picture: the choice of the view, and the controls of that view.
+//! The bar below the diagram, with the view switcher and the controls of the current view.
 
 use super::live::{Live, lab};
 use crate::canvas::words;
@@ -25,7 +25,8 @@ const CLOCKS: [(Clocks, Text); 3] = [
     (Clocks::Vector, words::CLOCKS_VECTOR),
 ];
 
-/// The bar. Before a story has begun, it `is_hidden` and only keeps its room.
+/// Renders the view switcher bar below the diagram. It is left empty if `is_hidden`, which is the case before a
+/// story begins.
 pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: bool) -> Html {
     let (view, clocks) = (live.borrow().view, live.borrow().clocks);
     let tabs = VIEWS.map(|(own, text)| {
@@ -57,7 +58,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             Html::default(),
         ),
     };
-    // The panel of a live run says what to try.
+    // A live run has its own panel with hints.
     let how = how.filter(|_| !(live.borrow().told && host.read(quorate::session::Session::is_live)));
     let [long, short] = how.map(|how| how.map(|text| text.get(lang))).unwrap_or_default();
     html! {
@@ -69,7 +70,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
     }
 }
 
-/// For each phase, buttons to change the votes that it needs.
+/// Renders the buttons that change each phase's quorum threshold.
 fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
     let (scenario, may) =
         host.read(|session| (Rc::clone(lab(session, side).scenario()), session.may_edit("thresholds")));

@@ -1,4 +1,5 @@
-//! The panel beside the state: what follows from it or which invariant it violates, and the way back to the run.
+//! The panel next to the state editor. It shows the consequences of the state or the invariant that it violates,
+//! and buttons that return to the run.
 
 use super::Editor;
 use crate::platform::dom;
@@ -42,7 +43,8 @@ pub(super) fn panel(editor: &Editor) -> Html {
     }
 }
 
-/// The heading while the answers are hidden. It must not depend on them.
+/// Returns the question that is shown as a heading while the analysis of the starting state is hidden. It must not
+/// reveal the answer.
 fn question(editor: &Editor) -> String {
     match editor.scenario().entry.state {
         Some(StateKind::Raft(_)) => {
@@ -55,7 +57,7 @@ fn question(editor: &Editor) -> String {
     }
 }
 
-/// A row for each candidate, with the servers that would vote for it.
+/// Renders one row per candidate, listing the servers that would vote for it.
 fn table(editor: &Editor, elections: &[Election]) -> Html {
     let (host, lang) = (&editor.host, editor.lang);
     let row = |election: &Election| {

@@ -1,4 +1,4 @@
-//! A cell of the state that can be typed in.
+//! An editable cell in the starting state editor.
 
 use super::Editor;
 use quorate::model::{ArgKind, NodeId};
@@ -15,12 +15,12 @@ pub(super) struct FieldProps {
     pub cell: Cell,
     pub label: String,
     pub value: String,
-    /// Turns a text into its edit, or says why it is refused.
+    /// Parses the typed text into an edit, or returns the reason why it is invalid.
     pub read: Callback<String, Result<StateIntent, Words>>,
     /// The value that applies while the cell is empty.
     #[prop_or_default]
     pub default: String,
-    /// The term or ballot whose colour it has; 0 for none.
+    /// The term or ballot that determines the cell's colour, or 0 for no colour.
     #[prop_or_default]
     pub term: u32,
     #[prop_or_default]
@@ -29,7 +29,8 @@ pub(super) struct FieldProps {
     pub is_tab_stop: bool,
 }
 
-/// Every valid text takes effect at once. A refused one stays, with its reason, until the cell is left.
+/// A text cell that applies valid input immediately. Invalid input stays visible, with an error message, until the
+/// cell loses the focus.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
     let FieldProps { editor, node, cell, .. } = props;

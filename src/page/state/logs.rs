@@ -1,4 +1,4 @@
-//! The logs as a grid of cells, with buttons that change the selected one.
+//! An editable grid of log entries, with buttons that change the selected entry.
 
 use super::Editor;
 use super::field::Field;
@@ -98,7 +98,7 @@ fn buttons(editor: &Editor, (node, position): (NodeId, usize)) -> Html {
     let sets = |change: fn(Term, Term) -> Term| {
         let editor = editor.clone();
         Callback::from(move |_: MouseEvent| {
-            // Two quick presses can come before the next render, so the term is read anew.
+            // Read the term again, because two quick clicks can occur before the next render.
             let term = |position| editor.host.read(|session| entry(session.revision(), node, position));
             editor.perform(StateIntent::Entry(
                 node,

@@ -1,4 +1,4 @@
-//! The editor of the starting state. It takes the place of the diagram, and its answers take that of the status.
+//! The editor for a scenario's starting state. It replaces the diagram, and its analysis replaces the status panel.
 
 quorate::model::translations!(crate::state);
 
@@ -21,24 +21,24 @@ pub(crate) const NEEDS_RUN: Text =
     text!("This tool needs a run, but the starting state violates an invariant.");
 pub(crate) const NO_POSTER: Text = text!("A state that cannot be run has no poster image.");
 
-/// What is computed once for each version of the scenario.
+/// The analysis of the starting state, computed once per revision of the scenario.
 #[derive(Clone)]
 struct Analysis {
     scenario: Rc<Scenario>,
     rows: Vec<NodeId>,
-    /// The state of each node, with its defaults.
+    /// The state of each node, with defaults filled in.
     nodes: Vec<InitialNode>,
     answers: Result<Answers, Box<Violation>>,
 }
 
-/// What the parts of the editor share.
+/// The context shared by the state editor's components.
 #[derive(Clone, PartialEq, Properties)]
 struct Editor {
     host: Host,
     lang: Lang,
     analysis: ByAddress<Analysis>,
     hides_answers: bool,
-    /// Shows why the text of a cell is refused, or removes that message.
+    /// Shows a cell's validation error, or clears it when given `None`.
     on_error: Callback<Option<String>>,
 }
 
@@ -60,7 +60,8 @@ impl Editor {
         self.host.read(|session| session.may_edit(field))
     }
 
-    /// The answers, unless they are hidden.
+    /// Returns the analysis of the starting state or the invariant that it violates, or `None` while the answers
+    /// are hidden from the audience.
     fn answers(&self) -> Option<&Result<Answers, Box<Violation>>> {
         (!self.hides_answers).then_some(&self.analysis.0.answers)
     }
@@ -69,7 +70,8 @@ impl Editor {
         matches!(self.answers(), Some(Err(violation)) if violation.cells.contains(&(node, cell)))
     }
 
-    /// The answers, unless they are hidden or the state violates an invariant.
+    /// Returns the analysis of the starting state, or `None` if the analysis is hidden or the state violates an
+    /// invariant.
     fn valid_answers(&self) -> Option<&Answers> {
         self.answers()?.as_ref().ok()
     }

@@ -1,4 +1,4 @@
-//! The table of what each node stores besides its log.
+//! An editable table of each node's state other than its log.
 
 use super::Editor;
 use super::field::Field;
@@ -10,10 +10,11 @@ use quorate::scenario::{LOG_MAX, TERM_MAX, Words};
 use quorate::session::StateIntent;
 use yew::prelude::*;
 
-/// A proposal needs both a ballot and a value, so typing one of them fills in the other.
+/// The default ballot and value of an accepted Paxos proposal. When the user types only one of the two, the other
+/// is taken from here.
 const FIRST_PROPOSAL: (u32, &str) = (1, "X");
 
-/// A heading, and the control below it for one node.
+/// A column heading, and a function that renders the column's control for one node.
 type Column = (Text, fn(Row<'_>) -> Html);
 
 const SERVER: &[Column] = &[
@@ -25,7 +26,7 @@ const SERVER: &[Column] = &[
 const ACCEPTOR: &[Column] =
     &[(text!("accepted value"), value), (text!("in ballot"), ballot), (text!("promised"), promise)];
 
-/// A node's place in a column.
+/// The data needed to render one node's cell in a column.
 struct Row<'a> {
     editor: &'a Editor,
     node: NodeId,
@@ -60,7 +61,7 @@ pub(super) fn table(editor: &Editor) -> Html {
 }
 
 impl Row<'_> {
-    /// A handler that edits the node's state as it is when the handler runs.
+    /// Returns a callback that turns an input into an edit, based on the node's state at the time of the call.
     fn edits<T: 'static>(
         &self,
         apply: fn(&mut NodeState, T) -> Result<(), Words>,

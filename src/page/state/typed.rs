@@ -1,4 +1,4 @@
-//! The box in which a whole state is typed or pasted.
+//! The text box for typing or pasting a whole starting state.
 
 use super::Editor;
 use crate::platform::dom;
@@ -8,7 +8,7 @@ use quorate::session::{Action, StateIntent};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The text takes effect on Enter, on a paste, and when the box is left. Half a text would remove nodes and their weights.
+/// A text box that is applied on Enter, paste or blur. Applying half-typed text would remove nodes and their weights.
 #[component]
 pub(super) fn TypedForm(editor: &Editor) -> Html {
     let (lang, written) = (editor.lang, Typed::write(editor.scenario()));

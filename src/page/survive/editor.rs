@@ -1,4 +1,4 @@
-//! The form for a cluster: its system, a line for each node, its sites' latencies, and the system's options.
+//! The form that edits a real cluster: its system, its nodes and the system's options.
 
 use super::{Known, change, words};
 use crate::controls::icons::{Icon, icon};
@@ -15,13 +15,13 @@ use yew::prelude::*;
 pub(super) struct EditorProps {
     pub(super) host: Host,
     pub(super) known: Known,
-    /// Whether it asks for the sites, and so is open from the start.
+    /// Whether the form prompts for the nodes' sites, in which case it starts expanded.
     pub(super) asks: bool,
     pub(super) lang: Lang,
 }
 
 impl EditorProps {
-    /// A callback that changes a copy of the cluster, and opens that.
+    /// Returns a callback that applies `edit` to a copy of the cluster and opens the copy.
     fn changing<T: 'static>(&self, edit: impl Fn(&mut Cluster, T) + 'static) -> Callback<T> {
         let (host, known) = (self.host.clone(), self.known.clone());
         Callback::from(move |value| {
@@ -31,7 +31,7 @@ impl EditorProps {
         })
     }
 
-    /// A field for a text about a node.
+    /// Renders a table cell with a text field for one attribute of a node.
     fn typed(&self, place: usize, label: Text, value: String, edit: fn(&mut Cluster, usize, &str)) -> Html {
         let name = format!("{}: {}", self.known.0.cluster.nodes[place].name, label.get(self.lang));
         let on_change = self.changing(move |cluster, text: String| edit(cluster, place, text.trim()));
@@ -39,7 +39,7 @@ impl EditorProps {
         html! { <td><TextBox class="number" label={name} {list} {value} {on_change} /></td> }
     }
 
-    /// The columns that the system has, each with its cell for a node.
+    /// Returns the heading and the node's cell for each column that the system supports.
     fn cells(&self, place: usize, node: &Member) -> Vec<(Text, Html)> {
         let cluster = &self.known.0.cluster;
         let site = node.site.and_then(|site| cluster.sites.get(site)).cloned().unwrap_or_default();
@@ -52,7 +52,7 @@ impl EditorProps {
         add(None, words::NAME, node.name.clone(), |cluster, place, text| cluster.rename_node(place, text));
         add(None, words::SITE, site, |cluster, place, text| cluster.put(place, text));
         add(Some(Attribute::Host), words::HOST, node.host.clone(), Cluster::set_host);
-        // What is no number becomes one that is out of range, so that the refusal names the range.
+        // Non-numeric input is mapped to an out-of-range value so that the error message states the valid range.
         add(Some(Attribute::Votes), words::VOTES, node.votes.to_string(), |cluster, place, text| {
             cluster.nodes[place].votes = Stake::new(text.parse().unwrap_or(u64::MAX).into());
         });
@@ -79,7 +79,7 @@ impl EditorProps {
         cells
     }
 
-    /// Whether a replica is, or may become, synchronous.
+    /// Renders the picker that sets whether a replica is, or may become, synchronous.
     fn replication(&self, place: usize, node: &Member) -> Option<Html> {
         let system = Some(self.known.0.cluster.system).filter(|system| system.has(Attribute::NoSync))?;
         let names = [words::DEFAULT, words::NOSYNC]
@@ -94,7 +94,7 @@ impl EditorProps {
         Some(html! { <td>if !node.arbiter { <Picker {label} {options} {chosen} {on_pick} /> }</td> })
     }
 
-    /// Whether a node is a voter, an arbiter or a learner.
+    /// Renders the picker that makes a node a voter, an arbiter or a learner.
     fn duty(&self, place: usize, node: &Member) -> Option<Html> {
         let system = self.known.0.cluster.system;
         let own = [
@@ -144,7 +144,7 @@ impl EditorProps {
         }
     }
 
-    /// The controls for an option, which has the system's own name.
+    /// Renders the controls for an option, labelled with the name that the real system uses.
     fn option(&self, word: &OptionWord) -> Vec<Html> {
         let (cluster, id) = (&self.known.0.cluster, word.id);
         let value = cluster.options.get(id).cloned().unwrap_or_default();

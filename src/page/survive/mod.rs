@@ -1,4 +1,5 @@
-//! "Will my cluster survive?": the table of a real cluster, beside the run of one of its rows.
+//! The "Will my cluster survive?" panel. It shows a real cluster's fault-tolerance table next to a simulation of
+//! the selected row.
 
 quorate::model::translations!(crate::survive);
 
@@ -23,17 +24,17 @@ use std::rc::Rc;
 use table::Table;
 use yew::prelude::*;
 
-/// A cluster with its table.
+/// A real cluster and its fault-tolerance table.
 struct Answered {
     cluster: Cluster,
     survey: Survey,
-    /// What its runs are, or why it has none.
+    /// A description of how the cluster is simulated, or the reason why it cannot be.
     model: Result<Words, Words>,
-    /// What the last change has done to acknowledged writes, if it was one of settings.
+    /// How the last edit affected the durability of acknowledged writes, if that edit changed settings.
     compared: Option<Vec<Words>>,
 }
 
-/// Equal only to itself, so that a long table is not compared.
+/// A shared analysis that is compared by pointer, to avoid comparing large tables.
 #[derive(Clone)]
 struct Known(Rc<Answered>);
 
@@ -52,7 +53,8 @@ pub(crate) fn begin(host: &Host) {
 }
 
 fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
-    // A chain has too many validators to ask for the site of each, and a failover loses writes without any sites.
+    // Do not prompt for sites for these systems. A blockchain has too many validators, and a failover can lose
+    // writes regardless of sites.
     let is_answered = matches!(
         cluster.system,
         System::CometBft | System::Redis | System::MySql | System::Patroni | System::Kafka
@@ -65,9 +67,9 @@ fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
     host.act(Action::Open(Box::new(run), Some(at)));
 }
 
-/// Replaces the open cluster by a changed one, or says why that cannot be.
+/// Replaces the open cluster with an edited one, or shows an error if the edit is invalid.
 fn change(host: &Host, cluster: &Cluster) {
-    // They describe the cluster as it was imported. Whatever affects a result stays as an assumption.
+    // The import notes describe the unedited cluster. Those that affect a result remain as assumptions.
     host.import_notes().take();
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
@@ -111,13 +113,14 @@ pub(crate) fn Survive(props: &PanelProps) -> Html {
     }
 }
 
-/// Hides content until the reader asks for it. An embed then requests more height.
+/// Renders a collapsed `<details>` section. Toggling it refreshes the page, so that an embedding iframe can be resized.
 fn folded(host: &Host, summary: &str, content: Html) -> Html {
     let host = host.clone();
     html! { <details ontoggle={move |_| host.refresh()}><summary>{ summary.to_owned() }</summary>{ content }</details> }
 }
 
-/// The assumptions. Confirming an assumption removes it.
+/// Renders the assumptions that the fault-tolerance analysis made about the cluster. Confirming an assumption
+/// removes it.
 fn assumptions(host: &Host, known: &Known, may: bool, lang: Lang) -> Html {
     let Answered { cluster, survey, .. } = &*known.0;
     let item = |(place, own): (usize, &Assumption)| {
@@ -167,9 +170,9 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
         .into_iter()
         .chain(&survey.notes[survey.assumptions.len()..])
         .chain(&survey.availability);
-    // Each of these may change the answer, so they stand above the table.
+    // Import notes may change the answer, so they are shown above the table.
     let of_import: Html = host.import_notes().borrow().iter().map(note).collect();
-    // Without sites, the table cannot answer what most people come for.
+    // Prompt for sites, because most users want to know whether the cluster survives losing one.
     let asks = may && host.is_imported().get() && cluster.nodes.iter().any(|node| node.site.is_none());
     let editor = may.then(|| html! { <Editor host={host.clone()} known={known.clone()} {asks} {lang} /> });
     let title = say(

@@ -1,4 +1,4 @@
-//! Where a cluster comes from: the ready-made ones, and the files that people have.
+//! Controls for choosing a ready-made cluster or importing the user's own configuration.
 
 use super::{open, words};
 use crate::controls::Picker;
@@ -11,12 +11,12 @@ use quorate::survive::{self, Cluster, Imported, READY};
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Opens the cluster of a document or of a system's own file, or says why not. Returns whether it did.
+/// Imports a cluster from Quorate's JSON or a system's native format, or shows an error. Returns whether it succeeded.
 pub(crate) fn import(host: &Host, text: &str) -> bool {
     show(host, survive::import(text))
 }
 
-/// The same for several files, each with its name.
+/// Imports one cluster from several files, given as pairs of name and content.
 pub(crate) fn import_files(host: &Host, files: &[(String, String)]) {
     if files.iter().any(|(_, text)| survive::is_cluster(text)) {
         show(host, survive::import_files(files));
@@ -46,7 +46,7 @@ fn show(host: &Host, imported: Result<Imported, Refusal>) -> bool {
     }
 }
 
-/// The name that each imported address got, for the nodes that still have it.
+/// Renders the names that were assigned to each imported address, omitting names that are no longer in use.
 pub(super) fn addresses(host: &Host, cluster: &Cluster, lang: Lang) -> Html {
     let exists =
         |name: &String| cluster.sites.contains(name) || cluster.nodes.iter().any(|node| node.name == *name);

@@ -1,4 +1,4 @@
-//! The table of losses. A row plays its run.
+//! The table of failures and their effects on the cluster. Clicking a row plays its simulation.
 
 use super::{Known, folded, words};
 use crate::controls::with_code;
@@ -11,14 +11,14 @@ use quorate::session::Action;
 use quorate::survive::Answer;
 use yew::prelude::*;
 
-/// The number of rows that are shown before the fold.
+/// The number of rows shown above the collapsed section.
 const UNFOLDED_ROWS: usize = 4;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TableProps {
     pub(super) host: Host,
     pub(super) known: Known,
-    /// The row whose run is open.
+    /// The index of the failure row whose simulation is displayed.
     pub(super) shown: Option<usize>,
     pub(super) lang: Lang,
 }
@@ -29,7 +29,7 @@ pub(super) fn Table(props: &TableProps) -> Html {
     let lang = *lang;
     // Several rows may have the same run, and some clusters have none.
     let picked = use_state(|| None::<(Known, usize)>);
-    // The row that was pressed last, if it has no run, and why.
+    // The last clicked row if it cannot be simulated, with the reason.
     let refused = use_state(|| None::<(Known, usize, Words)>);
     let (cluster, rows) = (&known.0.cluster, &known.0.survey.rows);
     let is_open = |place: &usize| {
@@ -103,19 +103,19 @@ pub(super) fn Table(props: &TableProps) -> Html {
     }
 }
 
-/// Plays the run of a row, or says why it has none.
+/// Plays the simulation of the failure in table row `index`, or returns the reason why it cannot be simulated.
 fn play(host: &Host, known: &Known, place: usize) -> Result<(), Words> {
     let row = &known.0.survey.rows[place];
     let run = known.0.cluster.run(&row.steps, row.leader)?;
     host.act(Action::Open(Box::new(run), None));
     host.act(Action::Play);
-    // On a phone the picture is above the table.
+    // On a phone, the diagram is above the table.
     let page = dom::document().and_then(|document| document.query_selector(".page").ok().flatten());
     page.inspect(|page| page.set_scroll_top(0));
     Ok(())
 }
 
-/// Formats the risk of a recovery, with links to the pages that it cites. Never pass a text that contains a user's names.
+/// Renders text with each HTTPS URL as a link. Never pass text that contains user-supplied names.
 fn cited(text: &str) -> Html {
     let Some((before, after)) = text.find("https://").map(|at| text.split_at(at)) else {
         return with_code(text);

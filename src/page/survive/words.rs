@@ -1,4 +1,4 @@
-//! The texts around the table of a cluster.
+//! Interface text for the fault-tolerance panel.
 
 crate::words::words! {
     TITLE: "{system}, {n} nodes";

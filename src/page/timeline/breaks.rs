@@ -1,5 +1,4 @@
-//! The failures that can be added with a click, starting at the playhead: the same list for the timeline and
-//! the list of faults.
+//! Preset faults that one click adds at the playhead. The timeline and the fault list share them.
 
 use crate::host::Host;
 use crate::words;
@@ -7,18 +6,18 @@ use quorate::model::{NodeId, NodeSet, Span, Text};
 use quorate::session::{Action, Edit, Selection, Session};
 use quorate::sim::{Delay, FaultType, Health};
 
-/// A kind of failure that can be added with a click.
+/// A kind of fault that can be added with one click.
 #[derive(Clone, Copy)]
 pub(crate) struct Break {
-    /// The text of its button.
+    /// The button's label.
     pub(crate) name: Text,
-    /// An explanation of its effect.
+    /// An explanation of the fault's effect.
     pub(crate) help: Text,
-    /// Creates the failure for a node in a cluster of this size.
+    /// Creates the fault, given the target node and the cluster size.
     kind: fn(NodeId, usize) -> FaultType,
 }
 
-/// All kinds.
+/// All presets, in display order.
 pub(crate) const BREAKS: [Break; 8] = [
     Break { name: words::ADD_CRASH, help: words::CRASH_HELP, kind: |node, _| FaultType::crash(node) },
     Break { name: words::ADD_PAUSE, help: words::PAUSE_HELP, kind: |node, _| FaultType::Pause { node } },
@@ -55,14 +54,14 @@ pub(crate) const BREAKS: [Break; 8] = [
 ];
 
 impl Break {
-    /// Adds the failure for a length of time, at the selected node or the leader.
+    /// Adds the fault for the given duration, targeting the selected node or else the leader.
     pub(crate) fn add(self, host: &Host, long: Span) {
         let kind = host.read(|session| (self.kind)(target(session), session.scenario().instances()));
         host.act(Action::Edit(Edit::Break(kind.to_released(), long), None));
     }
 }
 
-/// The selected node, else the leader, else the first node that is up.
+/// Returns the node that a new fault targets: the selected node, else the leader, else the first node that is up.
 fn target(session: &Session) -> NodeId {
     if let Selection::Node(node) = session.selection() {
         return node;
@@ -74,7 +73,7 @@ fn target(session: &Session) -> NodeId {
     leads.or_else(|| nodes.iter().find(up)).map_or(NodeId(0), |node| node.id)
 }
 
-/// A node with some neighbours, together fewer than half of all nodes.
+/// Returns a minority of the cluster that consists of `node` and the nodes after it.
 fn minority(node: NodeId, count: usize) -> NodeSet {
     let size = ((count.max(1) - 1) / 2).max(1);
     (0..size).map(|off| NodeId::at((node.index() + off) % count.max(1))).collect()

@@ -1,5 +1,4 @@
-//! The windows of faults on the lanes, which can be moved, resized, switched and removed by pointer or
-//! keyboard.
+//! The fault bars on the timeline, which can be moved, resized, toggled and removed with a pointer or the keyboard.
 
 use crate::canvas::shapes::element;
 use crate::canvas::words;
@@ -15,11 +14,12 @@ use quorate::view::{Lanes, Pane, WindowMark, names};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Half the width of the handle at an edge, in px.
+/// Half the width of the resize handle at each edge of a bar.
 const GRIP: f64 = 5.0;
-/// Half the smallest width of the handle that moves the whole window, in px.
+/// Half the minimum width of the handle that moves the whole bar.
 const BODY: f64 = 6.0;
-/// The most boxes of a window that are elements of their own, with round corners.
+/// The maximum number of rectangles in a fault bar that are drawn separately with rounded corners. A bar with more
+/// is drawn as one path.
 const ROUND_MAX: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -29,13 +29,13 @@ pub(super) struct WindowProps {
     pub(super) planned: PlannedFault,
     pub(super) lanes: Lanes,
     pub(super) chosen: bool,
-    /// The box of the label, if that is not the first box of the window.
+    /// The rectangle that holds the label. Defaults to the bar's first rectangle.
     #[prop_or_default]
     pub(super) label: Option<Pane>,
     pub(super) lang: Lang,
 }
 
-/// A fault, by its index in a scenario. Equal if the faults are.
+/// A scenario and the index of one of its faults. Equality compares only the faults.
 #[derive(Clone)]
 pub(super) struct PlannedFault(pub(super) Rc<Scenario>, pub(super) usize);
 
@@ -51,7 +51,7 @@ impl PlannedFault {
     }
 }
 
-/// The window of a fault, with a handle for each edge and one for the whole.
+/// A fault's bar on the timeline, with a resize handle at each edge and a handle that moves it.
 #[component]
 pub(super) fn Window(props: &WindowProps) -> Html {
     let WindowProps { host, mark, planned, lanes, chosen, label, lang } = props;
@@ -59,7 +59,7 @@ pub(super) fn Window(props: &WindowProps) -> Html {
     let onkeydown = {
         let host = host.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Reads the present state, as the result of the last key may not be rendered yet.
+            // Read the current state, because the previous key press may not have been rendered yet.
             let is_on = |session: &Session| Some(session.focused().scenario().faults.get(place)?.enabled);
             let Some(is_on) = host.read(is_on) else { return };
             match event.key().as_str() {
@@ -77,10 +77,10 @@ pub(super) fn Window(props: &WindowProps) -> Html {
     let panes = mark.panes.as_slice();
     // A fault that hits no node has no box, but can still be reached by keyboard.
     let first = panes.first().unwrap_or(&Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
-    // The handle of the whole has room however short the window is.
+    // The move handle keeps a minimum width, however short the bar is.
     let (middle, half) = (first.x + first.width / 2.0, (first.width / 2.0 - GRIP).max(BODY));
     let handle = |parameter: Parameter, class: &'static str, name: String, shapes: Html| {
-        // The edges follow the whole once that has the focus.
+        // The edge handles become tab stops only when the fault is selected.
         let is_stop = *chosen || parameter == Parameter::Fault(place);
         html! { <Handle host={host.clone()} {parameter} {class} {name} text={mark.name.clone()} pixels={lanes.pixels()} {is_stop}>{ shapes }</Handle> }
     };
@@ -121,7 +121,7 @@ pub(super) fn Window(props: &WindowProps) -> Html {
     }
 }
 
-/// The path of a box at the height of each pane.
+/// Returns an SVG path with one rectangle at the vertical position of each pane.
 fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
     let (x, width) = (round(x), round(width));
     let one = |pane: &Pane| {
@@ -130,11 +130,11 @@ fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
     panes.iter().map(one).collect()
 }
 
-/// The label, as far as it fits. The first window also explains how to change it.
+/// Renders the longest version of the label that fits. The first bar also gets a hint on how to edit it.
 fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
     let hint = text!("drag to move, or drag an edge to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
-    // Where not even the words fit, the first one stands with the times.
+    // If the description does not fit, fall back to its first word and the times.
     let (first_word, times) = (mark.labels().last().unwrap_or_default(), mark.label.rsplit_once(" · "));
     let timed = times.map(|(_, times)| format!("{first_word} · {times}"));
     let texts = [
@@ -176,10 +176,10 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
             let wide = f64::from(element.offset_width());
             let beside = pane.x + pane.width + 8.0;
             let x = beside.min(room - wide - 8.0).max(0.0);
-            // Without room beside the window they stand below it.
+            // Place the buttons below the bar if there is no room next to it.
             let y = if x < beside { pane.y + pane.height + 4.0 } else { pane.y + pane.height / 2.0 - 12.0 };
             let y = y.max(0.0);
-            // The limit holds at once if the timeline gets narrower, before its panes have moved.
+            // The CSS limit applies immediately when the timeline shrinks, before the bars are laid out again.
             let place = format!("translate(min({x:.0}px, 100cqw - 100%), {y:.0}px)");
             crate::platform::dom::set_property(&node, "transform", &place);
         });
@@ -204,7 +204,7 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
     }
 }
 
-/// Start and end of a fault.
+/// Formats the start and end times of a fault.
 pub(super) fn times(fault: &FaultSpec) -> String {
     let from = fault.from.as_ms();
     fault
@@ -212,19 +212,19 @@ pub(super) fn times(fault: &FaultSpec) -> String {
         .map_or_else(|| format!("{from:.0} ms →"), |until| format!("{from:.0}–{:.0} ms", until.as_ms()))
 }
 
-/// The accessible name of a violation's flag.
+/// Returns the accessible name of the timeline marker for a property violation.
 pub(super) fn flag_name(name: &str, at: Time, lang: Lang) -> String {
     let at = format!("{:.0} ms", at.as_ms());
     said!(lang, "{name} {broken_here} ({at})", name, broken_here = words::BROKEN_HERE, at)
 }
 
-/// The accessible name of the sign where a property did not come true in time.
+/// Returns the accessible name of the marker for a missed liveness deadline.
 pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
     let at = format!("{:.0} ms", at.as_ms());
     said!(lang, "{name} {stuck_here} ({at})", name, stuck_here = words::STUCK_HERE, at)
 }
 
-/// The windows of all faults of a scenario.
+/// Lays out and labels the bars for all of a scenario's faults.
 pub(super) fn marks(
     host: &Host,
     scenario: &Scenario,
@@ -242,7 +242,7 @@ pub(super) fn marks(
     quorate::view::fault_windows(&faults, lanes, end, lang).into_iter().map(named).collect()
 }
 
-/// Removes what has the focus from the timeline. The playhead takes the focus.
+/// Removes the focused item from the timeline and moves the focus to the playhead.
 pub(super) fn remove(host: &Host, edit: Edit) {
     crate::platform::dom::focus(".glance-scrub, .pic-head");
     host.act(Action::Edit(edit, None));

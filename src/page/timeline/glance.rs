@@ -1,5 +1,5 @@
-//! The timeline of a story: a time axis, the outcomes of the run, its faults, and the strip. Faults can be dragged if that
-//! is allowed. Its height comes from CSS, and does not depend on the run.
+//! The compact timeline shown with a story: a time axis, the run's outcomes, its faults and the outcome bar. Faults
+//! can be dragged if editing is allowed. The height is set by CSS and does not depend on the run.
 
 use super::faults::{PlannedFault, Window, times};
 use super::recent;
@@ -22,13 +22,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The step of an arrow key, as a share of the run.
+/// How far an arrow key moves the playhead, as a fraction of the run's duration.
 const KEY_SHARE: f64 = 0.01;
-/// The lines for faults. If there are no more faults than lines, each keeps one of its own while it is dragged.
+/// The maximum number of rows for faults. If there are enough rows, each fault keeps its own row while it is dragged.
 const LINES: usize = 3;
-/// The heights of the axis, the outcomes and the faults, in px for letters of 11 px. `.glance` is as high as all three.
+/// The heights of the compact timeline's three sections (time axis, request outcomes, fault bars) at a font size of
+/// 11 px. The CSS height of `.glance` is their sum.
 const HEIGHTS: [f64; 3] = [15.0, 64.0, 53.0];
-/// The greatest height of a line of faults, and the width of the rows' labels, in the same unit.
+/// The maximum height of a row of fault bars, at a font size of 11 px.
 const LINE: f64 = 24.0;
 const LABELS: f64 = 62.0;
 
@@ -37,11 +38,11 @@ pub(crate) struct GlanceProps {
     pub(crate) panel: PanelProps,
     /// Whether faults can be moved.
     pub(crate) movable: bool,
-    /// Whether there is room for the strip.
+    /// Whether there is room below the timeline for the bar that shows the run's outcome for each value of a parameter.
     pub(crate) has_strip: bool,
 }
 
-/// The end of the part of the run in which something happens, with a margin.
+/// Returns the time at which activity in the run ends, plus a margin.
 fn active_until(session: &Session) -> Time {
     let (run, end) = (session.run(), session.run().end());
     let requests = run.history().operations().iter().map(|one| one.returned.map_or(end, |(at, ..)| at));
@@ -55,13 +56,13 @@ fn active_until(session: &Session) -> Time {
         last = summary.outages.iter().fold(last, |last, outage| last.max(outage.until));
         last = summary.requests.iter().fold(last, |last, request| last.max(request.ended().unwrap_or(end)));
     }
-    // Whole quarters keep the axis still while a parameter is stepped.
+    // Round up to a quarter of the run so that the axis stays still while a parameter changes.
     let quarter = end.0.div_ceil(4).max(1);
     let fitted = Time((last.0 + last.0 / 10).div_ceil(quarter).max(1) * quarter).min(end);
     if session.frame().at > fitted { end } else { fitted }
 }
 
-/// The name of a row, where the axis leaves room for it.
+/// Returns a row's label, which is empty if the left margin is too narrow for it.
 pub(super) fn row_label(text: &str, y: f64, lanes: &Lanes) -> Shape {
     let text = if lanes.left >= LABELS * lanes.scale { text } else { "" };
     Shape::words("row-name", (lanes.left - 10.0 * lanes.scale, y), text).with("aria-hidden", "true")
@@ -91,7 +92,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let [above, outcomes, below] = HEIGHTS.map(|height| height * scale);
     let outcomes = if height < above + outcomes { 0.0 } else { outcomes };
     let (held, shown) = (use_mut_ref(|| false), use_mut_ref(|| (0.0, 0.0)));
-    // The axis stays as it is under a pointer.
+    // Do not rescale the axis during a drag.
     if !*held.borrow() && !host.handled().is_dragged.get() || shown.borrow().1 == 0.0 {
         shown.replace_with(|shown| {
             host.read(|session| {
@@ -283,7 +284,8 @@ fn seek_by_key(host: Host, end: Time) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The box for the label of a fault that has a line of its own: beside its window, if that is too short.
+/// Returns the label's rectangle for a fault that has its own row. The label goes next to the bar if the bar is too
+/// short.
 fn label(pane: &Pane, text: &str, lanes: &Lanes) -> Pane {
     let (wanted, after) = (label_room(text, lanes.scale) + 4.0, lanes.width - pane.x - pane.width);
     match () {
@@ -295,7 +297,7 @@ fn label(pane: &Pane, text: &str, lanes: &Lanes) -> Pane {
     }
 }
 
-/// The faults, on lines of their own. If they can be moved, their times are shown.
+/// Lays out the fault bars in rows. The labels of movable faults include their times.
 fn windows(
     host: &Host,
     session: &Session,
@@ -310,7 +312,7 @@ fn windows(
     let faults = scenario.fault_specs();
     let all = Lanes { nodes: scenario.instances(), from: 0.0, ..*lanes };
     let marks = quorate::view::fault_windows(&faults, &all, end, lang).into_iter();
-    // Faults that overlap in time stand below each other.
+    // Faults that overlap in time go on different rows.
     let mut free = [0.0_f64; LINES];
     let shown = marks.filter_map(|mark| {
         let planned = faults.get(mark.place)?;
@@ -330,7 +332,7 @@ fn windows(
             width: (right - left).max(3.0),
             height: row - 3.0,
         };
-        // A narrow box keeps the first word, which must be all of the listed nodes.
+        // A narrow bar shows only the first word, so join the list of nodes with non-breaking spaces.
         let kind = Impairment::of(fault, scenario.instances()).kind;
         let mut label = impairment(kind, lang).replace(", ", ",\u{a0}");
         if let (ImpairmentKind::CutOff(_), Some((last, _))) = (kind, Names::ids(&label).last()) {

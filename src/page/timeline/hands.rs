@@ -1,4 +1,4 @@
-//! The interventions of the run on show: what each of them affects, and its words.
+//! Describes the manual actions of the displayed run and finds what each of them affects.
 
 use crate::host::Host;
 use crate::host::sliced::Work;
@@ -10,10 +10,11 @@ use quorate::sim::{Intervention, Which};
 use quorate::view::names;
 use std::rc::Rc;
 
-/// Records that are searched for messages between two looks at the clock.
+/// The number of trace records to search for messages before checking whether the task should yield to the browser.
 const SEARCHED: usize = 2_000;
 
-/// Works out the scenario with names for numbered messages, and for each intervention what it affects in the run.
+/// Starts a time-sliced task that resolves numbered messages to names and finds when each manual action takes
+/// effect, if at all. Returns `None` if there are no manual actions.
 pub(crate) fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>>)>> {
     let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
     let mut journeys = scenario.journeys(session.run().trace());
@@ -24,7 +25,7 @@ pub(crate) fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>
     }))
 }
 
-/// An intervention as a sentence.
+/// Describes a manual action in one sentence.
 pub(crate) fn hand_text(host: &Host, hand: &Intervention, spec: &Spec, lang: Lang) -> String {
     let at = |at: Time| words::moment(at);
     let by = |by: Span| words::span(by.0);

@@ -1,4 +1,5 @@
-//! The lies of a scenario in words, and as pins on a timeline. They belong to the part of the page that is fetched later.
+//! Describes the lies (falsified messages) of Byzantine nodes and marks them on the timeline. This module is loaded
+//! lazily.
 
 use crate::host::Host;
 use crate::words::{self, round_word, say};
@@ -8,7 +9,7 @@ use quorate::session::{Arrange, Session};
 use quorate::view::Lanes;
 use yew::prelude::*;
 
-/// A lie as a sentence.
+/// Describes a Byzantine node's lie in one sentence.
 pub(crate) fn lie_text(host: &Host, lie: Lie, spec: &Spec, lang: Lang) -> String {
     let Lie::Message { from, to, kind, nth, how } = lie else {
         return say(words::LIE_ANSWERS, lang, &[("node", &host.name(lie.teller()))]);
@@ -22,17 +23,18 @@ pub(crate) fn lie_text(host: &Host, lie: Lie, spec: &Spec, lang: Lang) -> String
     say(text, lang, &[("message", &message), ("round", round_word(spec).get(lang))])
 }
 
-/// The time at which a lie is first told in the run on show.
+/// Returns the time at which a Byzantine node first sends the falsified message `lie` in the displayed run.
 pub(crate) fn told_at(session: &Session, lie: Lie) -> Option<Time> {
     session.run().trace().lies().iter().find(|(told, _)| *told == lie).map(|(_, at)| *at)
 }
 
-/// Takes a lie back.
+/// Removes a Byzantine node's lie (a falsified message) from the scenario.
 pub(crate) fn retract(host: &Host, lie: Lie) {
     crate::stage::sites::arrange(host, &Arrange::Retract(lie));
 }
 
-/// A pin for each lie that is told, on the lane of its liar. With a `line`, only the reader's own lies stand on it.
+/// Renders a timeline marker for each falsified message on its Byzantine sender's lane. If `line` is given, only
+/// those that the user added are shown, at that y coordinate.
 pub(super) fn pins(host: &Host, lanes: &Lanes, line: Option<f64>, lang: Lang) -> Html {
     let told = host.read(|session| {
         let is_shown = |(lie, at): &&(Lie, Time)| {

@@ -1,4 +1,5 @@
-//! The timeline of the details: the outcomes of the run and a lane for each node, with movable faults and a playhead.
+//! The timeline of the Details view. It shows the run's outcomes and one lane per node, with draggable faults and a
+//! playhead.
 
 quorate::model::translations!(crate::timeline);
 
@@ -35,11 +36,11 @@ use std::rc::Rc;
 use transport::{Transport, Zoom};
 use yew::prelude::*;
 
-/// The factor by which a zoom button shortens the window.
+/// The factor by which zooming in scales the visible time range.
 const ZOOM_STEP: f64 = 0.5;
-/// The height of the requests and the cluster above the lanes, in px at the usual size of letters.
+/// The height of the Requests and Cluster rows above the lanes, at the default font size.
 const OUTCOMES: f64 = 54.0;
-/// The most violations that get a flag.
+/// The maximum number of safety violations, and of missed liveness deadlines, that are flagged on the time axis.
 const FLAGS_MAX: usize = 12;
 
 #[component]
@@ -154,7 +155,7 @@ fn use_visible_range(host: &Host, window: &ZoomState, width: f64) -> ((f64, f64)
         (whole, opened)
     });
     {
-        // Another scenario is shown as a whole at first.
+        // Reset the zoom when another scenario is opened.
         let window = window.setter();
         use_effect_with(opened, move |_| window.set(None));
     }
@@ -234,15 +235,14 @@ fn pointer_handlers(scrub: Scrub, tip: &NodeRef, lang: Lang) -> [Callback<Pointe
     [onpointerdown, onpointermove, Callback::from(move |event: PointerEvent| scrub.up(&event))]
 }
 
-/// A flag on the timeline where something went wrong.
+/// A clickable flag on the time axis that marks a safety violation or a missed liveness deadline.
 struct Flag {
     at: Time,
     goal: Selection,
     name: String,
 }
 
-/// The time axis above the lanes, with a flag for each violation and a sign for each property that did not
-/// come true in time.
+/// Renders the time axis above the lanes, with a flag for each violation and a sign for each missed liveness deadline.
 fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     let flags: Vec<Flag> = host.read(|session| {
         let run = session.run();
@@ -314,7 +314,7 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     }
 }
 
-/// The names of the lanes, the windows of the faults, and the pins of the interventions.
+/// Renders the lane labels, the fault bars and the markers of manual actions.
 fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
     let (scenario, weights_now, selection, breaks) = host.read(|session| {
@@ -396,14 +396,13 @@ struct NameProps {
     is_chosen: bool,
 }
 
-/// The name and weight in front of a lane.
+/// A lane's label, with the node's name and weight.
 #[component]
 fn Name(props: &NameProps) -> Html {
     let NameProps { lanes, node, name, weight, is_chosen } = props;
     html! { <g class={is_chosen.then_some("chosen")}>{ elements(draw::named(lanes, *node, name, *weight)) }</g> }
 }
 
-/// The playhead.
 fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
     let (at, end) = host.read(|session| (session.frame().at, session.end()));
     let onkeydown = {

@@ -1,5 +1,5 @@
-//! An overview of the whole run below the lanes, while these show only a part of it. The part can be moved by
-//! pointer, touch or keyboard; the playhead stays where it is.
+//! An overview bar of the whole run, shown below the lanes while they are zoomed in. Its thumb pans the visible
+//! range by pointer, touch or keyboard, without moving the playhead.
 
 use crate::canvas::words;
 use crate::host::Host;
@@ -10,9 +10,8 @@ use quorate::session::Session;
 use quorate::view::Lanes;
 use yew::prelude::*;
 
-/// The height in px.
 const HEIGHT: f64 = 18.0;
-/// The smallest width of the visible part, in px, so that it can be dragged.
+/// The minimum width of the overview scrollbar's thumb, so that it stays easy to drag.
 const PART_LEAST: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -48,7 +47,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             let Some((at, bar)) = time_at(&event).filter(|_| event.button() == 0) else { return };
             let _ = bar.set_pointer_capture(event.pointer_id());
-            // A press outside the part moves it to the pointer.
+            // A press outside the thumb centres the thumb on the pointer.
             let from = if lanes.shows(at) { lanes.from } else { lanes.begun(at - length / 2.0, whole).0 };
             *held.borrow_mut() = Some(at - from);
             on_window.emit(lanes.begun(from, whole));
@@ -112,8 +111,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
     }
 }
 
-/// A button that leads back to the playhead while that is out of sight. It stands on the side where the
-/// playhead is.
+/// A button that scrolls to the playhead while it is off screen. It appears on the playhead's side.
 #[component]
 pub(super) fn Back(props: &OverviewProps) -> Html {
     let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
@@ -130,7 +128,7 @@ pub(super) fn Back(props: &OverviewProps) -> Html {
             on_window.emit(lanes.begun(now - (lanes.until - lanes.from) / 2.0, whole));
         })
     };
-    // Otherwise the lanes would take the press as a time to go to.
+    // Otherwise, the lanes would treat the press as a seek.
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
     let name = say(words::TO_PLAYHEAD, *lang, &[("at", &moment(at))]);
     let text = if before { format!("◂ {}", moment(at)) } else { format!("{} ▸", moment(at)) };

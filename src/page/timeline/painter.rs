@@ -1,4 +1,4 @@
-//! The state of the timeline between two renders, for painting its frames.
+//! Paints the timeline's lanes and playhead in each animation frame, outside Yew.
 
 use crate::canvas::brush::Brush;
 use crate::canvas::palette::Palette;
@@ -12,14 +12,14 @@ use quorate::sim::Cluster;
 use quorate::view::{Arrow, Doing, History, Lanes, names};
 use yew::NodeRef;
 
-/// While playing, the window moves on when the playhead has passed this share of it.
+/// During playback, the view scrolls once the playhead passes this fraction of the visible range.
 const PAGE_AT: f64 = 0.9;
-/// The playhead's position in the new window, as a share of it.
+/// The playhead's position after scrolling, as a fraction of the visible range.
 const PAGE_TO: f64 = 0.12;
 /// A position at which the playhead is invisible, in px.
 const OUT_OF_SIGHT: f64 = -40.0;
 
-/// The state that is kept from frame to frame.
+/// The timeline's painting state, which persists between frames.
 #[derive(Default)]
 pub(super) struct LanePainter {
     pub(super) canvas: NodeRef,
@@ -28,12 +28,12 @@ pub(super) struct LanePainter {
     pub(super) future: NodeRef,
     pub(super) lang: Lang,
     pub(super) lanes: Option<Lanes>,
-    /// The window; `None`: the whole run.
+    /// The start and end of the visible time range in µs, or `None` if the whole run is visible.
     pub(super) window: Option<(f64, f64)>,
     pub(super) palette: Palette,
     surface: Option<Surface>,
     history: History,
-    /// Whether the lanes need more frames to read a long run.
+    /// Whether more frames are needed to finish reading a long run's trace.
     pub(super) is_behind: bool,
     arrows: Vec<Arrow>,
     drawn: Option<Drawn>,
@@ -41,17 +41,17 @@ pub(super) struct LanePainter {
     followed: Followed,
 }
 
-/// The playhead and the window when it was last decided whether the window must follow.
+/// The playhead and the visible range at the last auto-scroll check.
 #[derive(Clone, Copy, Default)]
 struct Followed {
     at: Time,
     playing: bool,
     window: Option<(f64, f64)>,
-    /// Whether somebody has moved the window away from the playhead.
+    /// Whether the user has scrolled away from the playhead.
     away: bool,
 }
 
-/// The inputs of the layer that does not move; it is painted again if any has changed.
+/// The inputs from which the node lanes are painted. The canvas is repainted when any of them changes.
 #[derive(Clone, Copy, PartialEq)]
 struct Drawn {
     lanes: Lanes,
@@ -61,7 +61,8 @@ struct Drawn {
 }
 
 impl LanePainter {
-    /// Paints what has changed. Returns a new window if the playhead has left the present one.
+    /// Repaints the node lanes if they have changed, and moves the playhead. Returns a new visible time range
+    /// (start and end in µs) if the view must scroll to follow the playhead.
     pub(super) fn paint(&mut self, session: &Session) -> Option<(f64, f64)> {
         let lanes = self.lanes?;
         let run = session.run();
@@ -102,8 +103,8 @@ impl LanePainter {
         self.turn_page(session, &lanes)
     }
 
-    /// Moves the playhead and the veil over the future. Outside the window the playhead is hidden, and the
-    /// veil starts at the nearer edge.
+    /// Moves the playhead and the overlay that dims the future. If the playhead is outside the visible range, it is
+    /// hidden and the overlay starts at the nearer edge.
     fn move_head(&mut self, lanes: &Lanes, at: Time) {
         let x = lanes.x(at);
         if (self.head_x - x).abs() < 0.02 {
@@ -116,13 +117,13 @@ impl LanePainter {
         dom::set_property(&self.future, "transform", &shift(x.clamp(lanes.left, lanes.width)));
     }
 
-    /// Forgets the position of the playhead, as its element was created anew.
+    /// Invalidates the cached playhead position after its element has been recreated.
     pub(super) fn lose_head(&mut self) {
         self.head_x = f64::MIN;
     }
 
-    /// A window that contains the playhead, if the present one has lost it by playing, or because a person
-    /// moved the playhead or started playing. If a person moved the window away, nothing happens.
+    /// Returns a new visible range if the view must scroll to follow the playhead. If the user has scrolled away,
+    /// the view stays there until they seek or start playback.
     fn turn_page(&mut self, session: &Session, lanes: &Lanes) -> Option<(f64, f64)> {
         let (at, playing) = (session.frame().at, session.playback().playing);
         let before = self.followed;
@@ -146,7 +147,7 @@ impl LanePainter {
         (next != (lanes.from, lanes.until)).then_some(next)
     }
 
-    /// The time to go to for a click: that of a decision's mark at this point, or that of the point itself.
+    /// Returns the time to seek to for a click, snapping to a nearby decision marker.
     pub(super) fn time_at(&self, x: f64, y: f64, end: Time) -> Time {
         let Some(lanes) = &self.lanes else { return Time(0) };
         let near = |mark: &&quorate::view::Mark| {

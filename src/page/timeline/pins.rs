@@ -1,5 +1,5 @@
-//! The interventions as pins on a timeline, which can be moved and removed by pointer or keyboard. They belong to the
-//! part of the page that is fetched later.
+//! Timeline markers for manual actions, which can be moved and removed with a pointer or the keyboard. This module
+//! is loaded lazily.
 
 use super::faults::remove;
 use super::hands::{hand_text, hits};
@@ -15,15 +15,15 @@ use quorate::sim::{Intervention, Which};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The room that a label needs beside its pin, in px at the usual size of letters.
+/// The width reserved for a marker's label at the default font size.
 const LABEL: f64 = 150.0;
 
 pub(crate) fn pins(props: PinsProps) -> Html {
     html! { <Pins ..props /> }
 }
 
-/// The node on whose lane an intervention stands, and the times at which it begins and has its pin. `hit` is the time at
-/// which its message is sent.
+/// Returns the node whose lane shows a manual action, the action's start time and its marker's time. `hit` is the
+/// time at which the affected message is sent.
 fn stand(hand: &Intervention, hit: Option<Time>) -> Option<(NodeId, Time, Time)> {
     let receiver = |message: Which| match message {
         Which::Named(name) => Some(name.to),
@@ -44,7 +44,7 @@ fn stand(hand: &Intervention, hit: Option<Time>) -> Option<(NodeId, Time, Time)>
     })
 }
 
-/// An intervention in a few words.
+/// Returns a short label for a manual action.
 fn label(host: &Host, hand: &Intervention, node: NodeId, lang: Lang) -> String {
     let is_command = |name, timer: u8| host.read(|session| session.run().spec().timer(name)) == Some(timer);
     let text = match hand {
@@ -66,9 +66,9 @@ fn Pins(props: &PinsProps) -> Html {
         let scenario = Rc::clone(session.focused().scenario());
         (scenario, Rc::clone(session.origin()), session.run().end(), session.may_edit("by_hand"))
     });
-    // While a pin is dragged its run is computed again, and the last result stands in.
+    // Dragging a marker recomputes the run, so keep using the previous result in the meantime.
     let known = use_mut_ref(|| None);
-    // Searching a live run again whenever it grows is only worth it for the pins of messages.
+    // A live run keeps growing, so search it again only if an action refers to a message.
     let has_messages = scenario.interventions.iter().any(|action| action.message().is_some());
     let begin = move |session: &quorate::session::Session| {
         if has_messages || !session.is_live() { hits(session) } else { None }
@@ -101,7 +101,7 @@ fn Pins(props: &PinsProps) -> Html {
         }
         let is_left = x + room > lanes.width;
         let is_in_way = |other: &f64| if is_left { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other);
-        // Of pins in one place, the last is on top.
+        // If markers coincide, the last one is on top.
         let is_covered = shown.iter().zip(&xs).any(|((other, ..), own)| *other > place && (own - x).abs() <= 0.01);
         let label = (line.is_some() && !is_covered && !xs.iter().any(is_in_way)).then(|| label(host, &hand, node, *lang));
         let y = line.unwrap_or_else(|| lanes.y(node));
@@ -128,9 +128,9 @@ struct PinProps {
     name: String,
     at: Time,
     end: Time,
-    /// Whether it may be changed.
+    /// Whether the user may edit the action.
     may: bool,
-    /// The pixels per µs.
+    /// The timeline's scale in pixels per µs.
     pixels: f64,
     is_in_vain: bool,
     children: Html,

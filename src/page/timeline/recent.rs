@@ -1,12 +1,13 @@
-//! The part of a live run that a timeline shows: the recent past, and no future.
+//! The visible time range of a live run, which shows the recent past and hides the future.
 
 use quorate::model::Time;
 use quorate::session::Session;
 
-/// The length of the window in µs, on a narrow and on a wide timeline.
+/// The duration that a live run's timeline shows, as (on a narrow screen, on a wide screen).
 const LENGTHS: (f64, f64) = (1_500_000.0, 3_000_000.0);
 
-/// The window around the playhead, in µs. It moves in jumps, because a fault that keeps moving could not be grabbed.
+/// Returns the visible range around the playhead, in µs. It advances in jumps because a continuously moving fault
+/// would be hard to grab.
 pub(super) fn window((from, until): (f64, f64), playhead: Time, width: f64) -> (f64, f64) {
     let (at, length) = (playhead.0 as f64, if width < 560.0 { LENGTHS.0 } else { LENGTHS.1 });
     let step = length / 6.0;
@@ -17,7 +18,7 @@ pub(super) fn window((from, until): (f64, f64), playhead: Time, width: f64) -> (
     (from, from + length)
 }
 
-/// The time up to which a timeline shows what happens.
+/// Returns the time up to which the timeline reveals events.
 pub(super) fn known_until(session: &Session) -> Time {
     if session.is_live() && session.what_changed().is_none() {
         session.frame().at

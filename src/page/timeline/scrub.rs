@@ -1,5 +1,4 @@
-//! Moves through time by hand: dragging moves the playhead, the wheel and two fingers zoom and move the
-//! window.
+//! Timeline gestures. Dragging moves the playhead, and the wheel or two fingers zoom and pan.
 
 use super::painter::LanePainter;
 use crate::canvas::surface::Grip;
@@ -13,7 +12,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The state of a drag on the lanes.
+/// The state of a mouse drag or touch gesture on the timeline.
 #[derive(Default)]
 pub(super) struct Hold {
     /// The playhead's position before the drag began.
@@ -21,7 +20,7 @@ pub(super) struct Hold {
     fingers: Vec<Finger>,
 }
 
-/// A finger: the id of its pointer, its position, and the time under it in µs.
+/// A touch point: its pointer ID, its x coordinate and the time under it.
 struct Finger {
     pointer: i32,
     x: f64,
@@ -70,8 +69,8 @@ impl Scrub {
         self.seek(x, y);
     }
 
-    /// Adds a finger. With two fingers the window is moved instead, so the playhead returns to where it was
-    /// before the first.
+    /// Registers a touch and returns whether several fingers are down. A second finger starts a pinch, which
+    /// restores the playhead's position from before the first touch.
     fn touch(&self, pointer: i32, x: f64) -> bool {
         let mut hold = self.hold.borrow_mut();
         hold.fingers.push(Finger { pointer, x, time: 0.0 });
@@ -87,7 +86,7 @@ impl Scrub {
         is_many
     }
 
-    /// The new window after one of two fingers has moved.
+    /// Returns the new visible time range (start and end in µs) after one finger of a pinch gesture has moved to `x`.
     fn pinch(&self, pointer: i32, x: f64) -> Option<(f64, f64)> {
         let mut hold = self.hold.borrow_mut();
         hold.fingers.iter_mut().find(|finger| finger.pointer == pointer)?.x = x;
@@ -108,7 +107,7 @@ impl Scrub {
         if let Some(window) = self.pinch(event.pointer_id(), x) {
             self.on_window.emit(window);
         } else if self.hold.borrow().before.is_some() {
-            // While dragging, the playhead does not snap to marks: the given height is far from all of them.
+            // Pass a y coordinate far from all markers so that the playhead does not snap to them during a drag.
             self.seek(x, f64::MIN);
         }
     }
@@ -128,7 +127,7 @@ impl Scrub {
     }
 }
 
-/// Shows a text beside a horizontal position on the timeline, or hides the last one.
+/// Shows a tooltip next to an x coordinate on the timeline, or hides it if `text` is `None`.
 pub(super) fn show_tip(tip: &NodeRef, x: f64, text: Option<&str>) {
     let (Some(element), Some(text)) = (tip.cast::<web_sys::HtmlElement>(), text) else {
         dom::set_property(tip, "opacity", "0");
@@ -142,7 +141,7 @@ pub(super) fn show_tip(tip: &NodeRef, x: f64, text: Option<&str>) {
     dom::set_property(tip, "opacity", "1");
 }
 
-/// The height of a line in px, for wheels that report lines.
+/// The height of a line, for wheel events whose delta is measured in lines.
 const LINE: f64 = 16.0;
 
 /// Zooms with Ctrl and the wheel; moves the window with a horizontal wheel, or Shift and the wheel. Yew's own

@@ -1,4 +1,4 @@
-//! The transport: buttons for playing and stepping, speed, and faults to add.
+//! The playback controls: play, step, speed and zoom, and the menu for adding faults.
 
 use super::breaks::{BREAKS, Break};
 use crate::canvas::words;
@@ -28,7 +28,7 @@ pub(super) struct TransportProps {
     pub(super) version: u32,
     pub(super) lang: Lang,
     pub(super) zoom: Callback<Zoom>,
-    /// The length of the window, in µs.
+    /// The length of the visible time range, in µs.
     pub(super) zoomed: f64,
 }
 
@@ -40,26 +40,26 @@ const STEP_ON: &str = "M5 2v10l6-5zM2 2h2v10H2z";
 const PLAY: &str = "M3 1l9 6-9 6z";
 const PAUSE: &str = "M3 1.5h3v11H3zM8 1.5h3v11H8z";
 
-/// The position of a speed on the slider.
+/// Converts a playback speed to a position on the logarithmic speed slider.
 fn place(ratio: f64) -> f64 {
     let (least, most) = (Speed::LEAST.ln(), Speed::MOST.ln());
     ((ratio.ln() - least) / (most - least)).clamp(0.0, 1.0) * STEPS
 }
 
-/// The speed at a position of the slider.
+/// Converts a position on the logarithmic speed slider to a playback speed.
 fn ratio(place: f64) -> f64 {
     let (least, most) = (Speed::LEAST.ln(), Speed::MOST.ln());
     (least + (most - least) * (place / STEPS).clamp(0.0, 1.0)).exp()
 }
 
-/// A speed in words: `1 : 20`, `2 : 1`.
+/// Formats a playback speed, such as `1 : 20` or `2 : 1`.
 fn pace(ratio: f64) -> String {
     let two = |value: f64| if value < 9.95 { format!("{value:.1}") } else { format!("{value:.0}") };
     let short = |value: f64| two(value).trim_end_matches(".0").to_owned();
     if ratio >= 1.0 { format!("{} : 1", short(ratio)) } else { format!("1 : {}", short(1.0 / ratio)) }
 }
 
-/// The time on the clock, which shows tenths of a ms.
+/// Returns the playhead's time, truncated to the 0.1 ms that the clock displays.
 fn clock(session: &Session) -> Time {
     Time(session.frame().at.0 / 100 * 100)
 }
@@ -191,7 +191,7 @@ fn use_playback_readouts(host: &Host, lang: Lang) -> [NodeRef; 3] {
     [time, speed, track]
 }
 
-/// Buttons that add a fault at the playhead.
+/// Renders the buttons that add a fault at the playhead.
 fn adders(host: &Host, zoomed: f64, lang: Lang) -> Html {
     let one = |what: Break| {
         let host = host.clone();
@@ -201,7 +201,8 @@ fn adders(host: &Host, zoomed: f64, lang: Lang) -> Html {
     html! { <div>{ for BREAKS.into_iter().map(one) }</div> }
 }
 
-/// The duration of a fault added by a button: a fifth of the window, rounded to 10 ms.
+/// Returns the duration of a newly added fault: a fifth of the visible range, rounded down to 10 ms and limited to
+/// between 10 ms and 2 s.
 fn window(zoomed: f64) -> Span {
     Span(((zoomed / 5.0) as u64 / 10_000 * 10_000).clamp(10_000, 2_000_000))
 }
@@ -212,7 +213,7 @@ fn write(node: &NodeRef, text: &str) {
     }
 }
 
-/// The length of the window in words: `2 s`, `350 ms`.
+/// Formats a duration, such as `2 s` or `350 ms`.
 fn length(us: f64) -> String {
     if us >= 1e6 {
         let s = us / 1e6;

@@ -1,4 +1,4 @@
-//! A presenter's covers for the picture: a black screen, or a QR code with the link.
+//! The overlays with which a presenter can cover the diagram: a black screen, or a QR code of the link.
 
 use super::Veil;
 use crate::host::{ByAddress, PanelProps, links};
@@ -11,7 +11,7 @@ use std::fmt::Write as _;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The light margin around the code, in modules.
+/// The width of the quiet zone around the QR code, in modules.
 const EDGE: i32 = 3;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -25,12 +25,12 @@ pub(crate) struct CodeProps {
 pub(crate) fn Code(props: &CodeProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let wanted = props.veil == Veil::Code;
-    // While a goal is tried, the code opens the lesson and not the attempt.
+    // While a goal is being attempted, the QR code links to the lesson rather than the attempt.
     let scenario = host.read(|session| {
         let is_lesson = session.goal().is_some();
         ByAddress(Rc::clone(if is_lesson { session.origin() } else { session.scenario() }))
     });
-    // Computed once per scenario, and only if it is wanted.
+    // Encode once per scenario, and only while the QR code is shown.
     let code = use_memo((scenario, wanted), |(scenario, wanted)| {
         let fragment = || {
             host.read(|session| match links::has_original(session) {
@@ -42,7 +42,7 @@ pub(crate) fn Code(props: &CodeProps) -> Html {
             .then(|| format!("{}{}", dom::base_address(), fragment()));
         link.and_then(|link| QrCode::encode_text(&link, QrCodeEcc::Low).ok())
     });
-    // A click takes it away, as any key does.
+    // A click dismisses the overlay.
     let onclick = props.on_veil.reform(|_: MouseEvent| Veil::None);
     match props.veil {
         Veil::None => html! { <div class="veil"></div> },
@@ -68,7 +68,7 @@ pub(crate) fn Code(props: &CodeProps) -> Html {
     }
 }
 
-/// The dark modules as a single path.
+/// Returns the QR code's dark modules as one SVG path.
 fn squares(code: &QrCode) -> String {
     let mut path = String::new();
     for y in 0..code.size() {

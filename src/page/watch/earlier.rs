@@ -45,7 +45,7 @@ fn EarlierAnswer(PanelProps { host, lang, .. }: &PanelProps) -> Html {
     html! { <p hidden={note.is_none()}>{ note }</p> }
 }
 
-/// Identifies a question by its words, so that a rewritten question does not inherit an answer.
+/// Hashes a question's text into a storage key, so that a rewritten question does not inherit an old answer.
 fn key(lesson: &Scenario, beat: usize, question: &Question) -> Option<u64> {
     let mut hash = Fingerprint::after(beat as u64);
     let answers = question.answers.iter().map(|(answer, _)| answer);

@@ -1,4 +1,4 @@
-//! A goal in the story: its status, and tools for changing what it allows.
+//! Shows the status of a story's goal, and the tools for the edits that the goal allows.
 
 use crate::host::mode::Mode;
 use crate::host::student::{self, Recorded};
@@ -8,7 +8,7 @@ use quorate::model::{Lang, Text};
 use quorate::session::{Action, Trial};
 use yew::prelude::*;
 
-/// A list of what may be changed for the goal.
+/// Returns a localised list of the scenario fields that the goal lets the user edit.
 pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
     let fields = host.read(|session| {
         let named =
@@ -19,12 +19,12 @@ pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
     words.join(lang.marks().list)
 }
 
-/// The reader's goal; in the workbench with its sentence.
+/// Renders the active goal's card. In the Details view, the card includes the goal's text.
 pub(crate) fn goal(panel: &PanelProps, bench: bool) -> Html {
     html! { <GoalCard panel={panel.clone()} {bench} /> }
 }
 
-/// The tools for changing what the goal allows.
+/// Renders feedback on the reader's attempt at a lesson goal, and directions for making the edits that the goal allows.
 pub(crate) fn tools(panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
     html! { <Tools panel={panel.clone()} on_mode={on_mode.clone()} /> }
 }
@@ -33,7 +33,7 @@ pub(crate) fn tools(panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct GoalCardProps {
     panel: PanelProps,
-    /// Whether it stands in the workbench, where nothing else shows its sentence and buttons.
+    /// Whether the card is in the Details view, where it must show the goal's text and buttons itself.
     bench: bool,
 }
 
@@ -50,7 +50,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
             storage::keep_goal(id, *goal);
         }
     });
-    // Whether the goal had been reached before, from the time when the card first showed it.
+    // Whether the goal had already been reached when the card first showed it.
     let known = tracked.map(|(_, trial)| (trial.id.clone(), trial.number.0));
     let before =
         use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
@@ -66,7 +66,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let head = match (reached, props.bench) {
         (false, _) => words::GOAL,
         (true, true) => result(&trial),
-        // There the result is the sentence above.
+        // In the narrated view, the caption above already shows the result.
         (true, false) => words::GOAL_DONE,
     };
     let head = say(head, lang, &[("n", &(number + 1).to_string()), ("all", &all.to_string())]);
@@ -75,7 +75,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         2 => words::GRADE_2,
         3.. => words::GRADE_3,
     };
-    // While the attempt is played, its events are told where the goal stood.
+    // While the attempt plays, the caption narrates its events, so the card shows the goal's text.
     let is_told = host.read(|session| session.playback().playing) && !is_proving;
     let sentence =
         (props.bench || is_told).then(|| html! { <p>{ host.authored(trial.say.0.get(lang)) }</p> });
@@ -89,7 +89,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let hint = host.authored(goal.hint.get(lang));
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
-        // This button goes when the goal is reached.
+        // Move the focus, because this button disappears when the goal is reached.
         let onclick = act(Action::Solve).reform(|event| {
             crate::platform::dom::focus_soon("go-on".to_owned());
             event
@@ -120,7 +120,8 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     }
 }
 
-/// The sentence for a reached goal.
+/// Returns the heading for a completed lesson goal, which depends on whether the reader solved it or revealed the
+/// solution.
 pub(super) const fn result(trial: &Trial) -> Text {
     if trial.is_shown { words::GOAL_SHOWN } else { words::GOAL_REACHED }
 }
@@ -131,7 +132,7 @@ struct ToolsProps {
     on_mode: Callback<Mode>,
 }
 
-/// The tools for changing what the goal allows.
+/// Shows feedback on the current attempt, and where to make the edits that the goal allows.
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;

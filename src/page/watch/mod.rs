@@ -1,5 +1,5 @@
-//! The mode for watching: the stage, a sentence with its buttons, the votes and the timeline. Presenting is the same, but
-//! larger.
+//! Watch mode, which shows the diagram, a caption with its buttons, the votes bar and the timeline. Present mode is
+//! a larger version of the same view.
 
 mod code;
 mod earlier;
@@ -28,9 +28,9 @@ use std::rc::Rc;
 pub(crate) use votes::Votes;
 use yew::prelude::*;
 
-/// The length from which a sentence is presented in smaller letters. In UTF-8, Chinese is about as wide per byte as English.
+/// Captions longer than this use a smaller font. In UTF-8, Chinese is about as wide per byte as English.
 const LONG_BYTES: usize = 95;
-/// The time by which the replay of an edited run begins before the first fault that was moved.
+/// The replay of an edited run starts this long before the first fault that the user added or moved.
 const LEAD_IN: Span = Span::ms(15);
 
 #[derive(Clone, PartialEq, Properties)]
@@ -40,40 +40,42 @@ pub(crate) struct WatchProps {
     pub(crate) on_mode: Callback<Mode>,
 }
 
-/// A presenter's cover for the picture.
+/// An overlay with which a presenter covers the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Veil {
-    /// Nothing.
+    /// No overlay.
     #[default]
     None,
     /// A black screen, so that the audience looks at the speaker.
     Black,
-    /// A QR code with the link.
+    /// A QR code that links to the current run.
     Code,
 }
 
-/// Everything that is shown in a render.
+/// A snapshot of the session state that one render needs.
 struct Seen {
     telling: Option<Telling>,
     playing: bool,
-    /// Whether it plays up to the moment that proves the goal.
+    /// Whether the reader's successful attempt at a lesson goal is being played up to the event that achieves the goal.
     is_proving: bool,
-    /// Whether the run has moved on from the moment of the sentence.
+    /// Whether the playhead has passed the caption's time.
     is_past: bool,
-    /// Whether the run is at its start and nobody has moved on yet.
+    /// Whether both the playhead and the narration are at the start.
     fresh: bool,
     at_end: bool,
     /// The goal that the reader is trying to reach.
     goal: Option<Trial>,
-    /// Whether the reader has left the goal that is being told.
+    /// Whether the user has abandoned the goal of the current story step.
     left: bool,
-    /// Whether the reader has changed the run that a story tells.
+    /// Whether the user has edited the run, so that its story no longer applies.
     has_left_story: bool,
-    /// Whether the run is compared with its original.
+    /// Whether the page shows the table that compares the edited run with the original run.
     has_table: bool,
-    /// That comparison, while its headline stands in place of the sentence.
+    /// The comparison of the edited run with the original run, while its one-line summary is shown in place of the
+    /// caption.
     headlined: Option<Rc<WhatChanged>>,
-    /// If the run of a row of a cluster's table has settled: the row's answer.
+    /// The text that states how a real cluster handles the failure selected in its fault-tolerance table. `None`
+    /// until the simulation reaches a steady state.
     answer: Option<String>,
 }
 
@@ -90,7 +92,7 @@ impl Seen {
     fn of(session: &Session, lang: Lang) -> Self {
         let (run, at) = (session.run(), session.frame().at);
         let telling = session.telling(lang);
-        // A change that no goal asks for makes a variant of the lesson.
+        // An edit outside a goal turns the lesson into a variant.
         let is_lesson = !session.is_edited() || session.goal().is_some();
         Self {
             playing: session.playback().playing,
@@ -110,7 +112,7 @@ impl Seen {
     }
 }
 
-/// The answer that the run of a cluster shows, once it has settled and stands still.
+/// Returns the result of a real cluster's simulation, once the run has settled and playback is paused.
 fn answer_of(session: &Session, lang: Lang) -> Option<String> {
     let run = session.scenario();
     let is_shown = run.cluster.is_some() && run.story.is_empty() && !session.playback().playing;
@@ -134,7 +136,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let seen = host.read(|session| Seen::of(session, lang));
-    // Read only once, when the last goal is reached or a story without goals has ended.
+    // Load the next lesson only once, when the last goal is reached or a story without goals has ended.
     let next = {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
         let has_ended = seen.at_end && !seen.has_left_story && lesson.0.goals().next().is_none();
@@ -145,7 +147,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None },
         )
     };
-    // The element with the focus may go when a question comes or was answered: then what follows has it.
+    // The focused element may disappear when a question is asked or answered, so move the focus to its replacement.
     let focused = use_mut_ref(|| false);
     {
         let focused = Rc::clone(&focused);
@@ -162,15 +164,15 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let has_side = has_table(session) || session.scenario().has_script();
         (session.may_edit("faults"), votes::are_shown(host, session), has_side)
     });
-    // A cluster's table says what its failures do, and a goal about votes needs the room.
+    // Omit the outcome bar if a cluster's table already shows the outcomes, or if a goal about votes needs the space.
     let has_strip = has_controls(host)
         && (movable || seen.goal.is_none())
         && host.read(|session| session.may_change() && !has_table(session));
-    // In a low, wide window the words stand beside the picture.
+    // In a short, wide window, the caption is next to the diagram.
     let is_alone = has_votes && !has_side && !host.is_embedded();
     let is_presented = *mode == Mode::Present || host.page().asked().is_slide;
     let has_logs = host.read(|session| session.run().plan().logs.iter().any(|log| !log.is_empty()));
-    // The diagram of an election or of staged logs takes the room of the timeline, until the presenter changes the past.
+    // A diagram of an election or of preset logs takes over the timeline's space until the presenter edits the past.
     let is_lecture = is_alone
         && is_presented
         && seen.goal.is_none()
@@ -181,7 +183,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         });
     let is_inviting =
         seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
-    // A phone shows either the timeline or the votes. It turns to those that a link or a goal is about.
+    // A phone shows either the timeline or the votes bar. Default to whichever the link or goal is about.
     let is_about_votes = host.handled().parameter.get().map(|parameter| parameter.fault().is_none());
     let shows_votes =
         use_memo((is_about_votes, movable), |_| std::cell::Cell::new(is_about_votes.unwrap_or(!movable)));
@@ -201,7 +203,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
     };
-    // An element that is removed passes the focus to nothing.
+    // When the focused element is removed, the event has no related target.
     let onfocusout = Callback::from(move |event: FocusEvent| {
         *focused.borrow_mut() = event.related_target().is_none();
     });
@@ -229,7 +231,7 @@ fn use_scroll_reset(host: &Host, seen: &Seen) -> NodeRef {
         let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
         let place = seen.telling.as_ref().map(|telling| telling.place);
         let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
-        // The answer to a change is the exception: the control stays under the finger.
+        // Do not scroll after an edit, so that the control stays under the user's finger.
         let is_answer = seen.has_table;
         use_effect_with(told, move |_| {
             if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
@@ -240,7 +242,8 @@ fn use_scroll_reset(host: &Host, seen: &Seen) -> NodeRef {
     main
 }
 
-/// Whether the votes and the strip are wanted: not beside an exercise, and in another page only with all controls.
+/// Returns whether to show the votes bar and the outcome bar. They are hidden for exercises, and in embeds without
+/// full controls.
 fn has_controls(host: &Host) -> bool {
     match host.is_embedded() {
         true => host.page().asked().controls == Controls::Full,
@@ -248,10 +251,10 @@ fn has_controls(host: &Host) -> bool {
     }
 }
 
-/// The most steps that fit into the row.
+/// The maximum number of segments in the progress indicator.
 const STEPS_MAX: usize = 50;
 
-/// The position in the tale, as a row of steps. In a long tale a step stands for several stops.
+/// Renders the narration's progress indicator. In a long narration, each segment represents several steps.
 fn steps(seen: &Seen, lang: Lang) -> Html {
     let Some(Telling { place, stops, .. }) =
         seen.telling.as_ref().filter(|_| seen.goal.is_none() && seen.headlined.is_none())
@@ -268,13 +271,14 @@ fn steps(seen: &Seen, lang: Lang) -> Html {
     }
 }
 
-/// The indices of the answers to the present question, in the order in which they are shown. In the gallery, the right one
-/// is mostly written second, and stored answers depend on that; so its text decides where it is shown.
+/// Returns the indices of the current question's answers in display order. Gallery scenarios usually list the
+/// correct answer second, and stored answers depend on that order, so a hash of its text determines where it is
+/// shown.
 fn order(session: &Session) -> Vec<usize> {
     let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|telling| telling.ask));
     let Some(question) = asked else { return Vec::new() };
     let mut order: Vec<usize> = (0..question.answers.len()).collect();
-    // Single words, such as numbers, stand in their own order.
+    // Single-word answers, such as numbers, keep their original order.
     let is_ordered = question.answers.iter().all(|(answer, _)| !answer.en.contains(' '));
     if question.is_right(1) && !is_ordered && lesson.entry.scenarios.iter().any(|(id, _)| *id == lesson.id) {
         let place = question.right().en.bytes().map(usize::from).sum::<usize>() % order.len();
@@ -283,8 +287,8 @@ fn order(session: &Session) -> Vec<usize> {
     order
 }
 
-/// Gives the answer that is shown in this place. The run stays paused after a wrong answer, so that the reader can study
-/// the explanation, and while presenting, so that the speaker decides when to continue.
+/// Submits the answer at the given display position. The run stays paused after a wrong answer, so that the reader
+/// can study the explanation, and while presenting, so that the speaker decides when to continue.
 pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
     let Some(answer) = host.read(order).get(place).copied() else { return };
     host.act(Action::Answer(answer));
@@ -294,12 +298,12 @@ pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
     }
 }
 
-/// Whether the present question was given a wrong answer.
+/// Returns whether the current question was answered incorrectly.
 fn is_wrong(telling: &Telling) -> bool {
     matches!((&telling.ask, telling.answer), (Some(question), Some(Answer::Given(own))) if !question.is_right(own))
 }
 
-/// Whether an answer was right; if not, names the right one.
+/// Returns feedback that confirms a correct answer or states the correct one.
 fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
     let right = [("right", question.right().get(lang))];
     match answer {
@@ -309,12 +313,12 @@ fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
     }
 }
 
-/// The sentence with its button; `next` is the scenario in which the lesson continues.
+/// Renders the caption and its buttons. `next` is the scenario that follows this lesson.
 fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
     let (caption, headlined) = (current_caption(host, seen, lang), seen.headline());
-    // The details have a place of their own for the headline.
+    // The Details view shows the headline separately.
     let kept = (seen.goal.is_none() && !seen.playing && headlined.is_none()).then(|| caption.clone());
     host.read(|session| host.keep_sentence(session, kept));
     let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && headlined.is_none());
@@ -478,7 +482,7 @@ fn secondary_buttons(host: &Host, seen: &Seen, next: Option<&Scenario>, lang: La
     let replay = seen.goal.as_ref().filter(|trial| trial.is_reached() && !seen.playing).map(|_| {
         html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
     });
-    // While that is played, the next event is one step away, and the rest of the lesson another.
+    // During that replay, the main button steps to the next event, and this one continues the lesson.
     let past = seen.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && seen.playing && !seen.is_proving).map(|_| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -487,18 +491,18 @@ fn secondary_buttons(host: &Host, seen: &Seen, next: Option<&Scenario>, lang: La
         });
         html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
     });
-    // The story does not describe a run that was changed, so it is one click away, unless that would take back code.
+    // The story does not describe an edited run, so offer a way back to it, unless that would discard the user's code.
     let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
     let back = (seen.has_left_story && has_same_code).then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
-    // A failure that a search has found is left in the same way.
+    // Undo also leaves a counterexample that a search has opened.
     let is_found = |session: &Session| {
         session.scenario().story.is_empty()
             && session.scenario().cluster.is_none()
             && session.can_undo_redo().0
     };
-    // Where the edits are listed, each has a button of its own.
+    // If the table of changes is shown, each edit already has its own undo button.
     let undo = (seen.goal.is_none() && !(seen.has_table && seen.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
         let name = words::UNDO.get(lang);
         html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }

@@ -1,4 +1,4 @@
-//! Texts of the header, dialogs, messages and keys.
+//! Interface text for the header, dialogs, notifications and keyboard shortcuts.
 
 super::words! {
     APP: "Quorate";

@@ -1,4 +1,4 @@
-//! Texts for comparisons: two labs, several protocols, the catalogue.
+//! Interface text for side-by-side runs, protocol comparisons and the protocol catalogue.
 
 use super::words;
 

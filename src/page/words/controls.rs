@@ -1,4 +1,4 @@
-//! Texts of the votes, of a fault's handles and of the strip.
+//! Interface text for the votes bar, the fault handles and the outcome bar.
 
 super::words! {
     VOTES_TITLE: "Votes";

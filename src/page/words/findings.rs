@@ -1,4 +1,4 @@
-//! The verdict on a run, in words.
+//! Formats the verdict on a run as text.
 
 use crate::words::{self, capital, moment, say};
 use quorate::model::{Lang, Text};
@@ -6,7 +6,8 @@ use quorate::session::Session;
 use quorate::verdict::{Finding, not_checked};
 use quorate::view::{Badge, Face};
 
-/// The text of the badge, without [`words::AND_LOST`].
+/// Returns the text of the badge that summarises a run's property checks, without the suffix about a lost write
+/// ([`words::AND_LOST`]).
 pub(crate) fn badge(badge: &Badge, is_computed: bool, lang: Lang) -> String {
     let with = |more: Text, text: String, count: usize| with_count(more, text, count, lang);
     let Some(finding) = badge.finding else {
@@ -33,12 +34,13 @@ pub(crate) fn badge(badge: &Badge, is_computed: bool, lang: Lang) -> String {
     with(words::AND_OTHERS, filled(text, finding, lang), badge.others)
 }
 
-/// A text with a count after it, in the words of `more`; the text alone for 0.
+/// Appends a count to `text` using the template `more`, unless the count is 0.
 pub(crate) fn with_count(more: Text, text: String, count: usize, lang: Lang) -> String {
     if count == 0 { text } else { say(more, lang, &[("text", &text), ("n", &count.to_string())]) }
 }
 
-/// A finding as a sentence that is true at every moment of the run.
+/// Describes a problem found in a run, such as a lost write, in a sentence that is true regardless of the
+/// playhead's position.
 pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
     let text = match finding {
         Finding::LostWrite => words::RUN_LOSES,
@@ -52,7 +54,7 @@ pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
     filled(text, finding, lang)
 }
 
-/// Says which checks do not apply to the run with the focus, if any.
+/// Returns a note that lists the checks that do not apply to the focused run, if there are any.
 pub(crate) fn unchecked(session: &Session, lang: Lang) -> Option<String> {
     let verdict = session.focused().verdict();
     not_checked(verdict.unchecked.iter().map(|check| (check.property.name.get(lang), check.why.en)), lang)

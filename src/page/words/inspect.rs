@@ -1,4 +1,4 @@
-//! Texts of the inspector.
+//! Interface text for the inspector.
 
 super::words! {
     TAB_LOGS: "Logs";

@@ -1,4 +1,4 @@
-//! Texts of the lesson's editor.
+//! Interface text for the lesson editor.
 
 super::words! {
     LESSON: "Lesson";

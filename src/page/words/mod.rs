@@ -1,4 +1,5 @@
-//! All texts of the page. The translations are in files beside this one; a missing line does not compile.
+//! The page's interface text and formatting functions. Translations are in separate files next to this one, and a
+//! missing translation is a compile error.
 
 quorate::model::translations!(crate::words);
 
@@ -25,7 +26,7 @@ pub(crate) use watch::*;
 use quorate::model::{Lang, Span, Text, Time, fill};
 pub(crate) use quorate::view::names::within;
 
-/// Declares texts: name, English.
+/// Declares a translatable text constant for each pair of a name and its English text.
 macro_rules! words {
     ($($name:ident: $en:literal;)*) => {
         $(pub(crate) const $name: quorate::model::Text = text!(stringify!($name), $en);)*
@@ -33,7 +34,7 @@ macro_rules! words {
 }
 pub(crate) use words;
 
-/// Replaces each `{name}` in a text by its value.
+/// Translates a text and replaces each `{name}` placeholder with its value.
 pub(crate) fn say(text: Text, lang: Lang, values: &[(&str, &str)]) -> String {
     let value = |name: &str| values.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value);
     let mut out = String::new();
@@ -57,24 +58,24 @@ pub(crate) fn unbroken(text: &str) -> String {
     out
 }
 
-/// A number with at most this many decimals, without trailing zeros.
+/// Formats a number with at most `decimals` decimal places and no trailing zeros.
 pub(crate) fn number(value: f64, decimals: usize) -> String {
     let text = format!("{value:.decimals$}");
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
-/// The first `most` characters of a text, and an ellipsis; `None` if the text is no longer than that.
+/// Truncates a text to `most` characters and appends an ellipsis, or returns `None` if the text is short enough.
 pub(crate) fn cut(text: &str, most: usize) -> Option<String> {
     text.char_indices().nth(most).map(|(end, _)| format!("{}…", &text[..end]))
 }
 
-/// A length of time in a suitable unit: `850 µs`, `12.5 ms`, `1.5 s`.
+/// Formats a duration in a suitable unit, such as `850 µs`, `12.5 ms` or `1.5 s`.
 pub(crate) fn span(us: u64) -> String {
     let (value, unit) = in_unit(us, us);
     format!("{} {}", number(value, 2), UNITS[usize::from(unit)])
 }
 
-/// A range of times: `8–14 ms`.
+/// Formats a range of durations, such as `8–14 ms`.
 pub(crate) fn span_range(least: u64, most: u64) -> String {
     let (low, unit) = in_unit(least, most);
     let (high, _) = in_unit(most, most);
@@ -93,10 +94,10 @@ fn in_unit(us: u64, size: u64) -> (f64, u8) {
     }
 }
 
-/// Unit symbols are the same in both languages.
+/// The symbols of the time units, smallest first. They are not translated.
 const UNITS: [&str; 3] = ["µs", "ms", "s"];
 
-/// A moment, with thin spaces between thousands: `1 216.4 ms`.
+/// Formats a point in time with thin spaces as thousands separators, such as `1 216.4 ms`.
 pub(crate) fn moment(at: Time) -> String {
     let tenths = at.0 / 100;
     let (whole, tenth) = (tenths / 10, tenths % 10);
@@ -109,18 +110,18 @@ pub(crate) fn moment(at: Time) -> String {
     format!("{digits}.{tenth} {}", UNITS[1])
 }
 
-/// A latency in ms.
+/// Formats a latency in ms.
 pub(crate) fn latency(length: Span) -> String {
     let ms = length.as_ms();
     format!("{} {}", number(ms, if ms < 100.0 { 1 } else { 0 }), UNITS[1])
 }
 
-/// Parts per million as a percentage: `2.5 %`.
+/// Formats parts per million as a percentage, such as `2.5 %`.
 pub(crate) fn percent_ppm(ppm: u32) -> String {
     format!("{} %", number(f64::from(ppm) / 1e4, 2))
 }
 
-/// The text with its first letter in upper case.
+/// Converts the first letter of a text to upper case.
 pub(crate) fn capital(text: &str) -> String {
     // A single letter stays as it is: a register is called `x`, not `X`.
     if text.chars().nth(1).is_none() {

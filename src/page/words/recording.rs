@@ -1,4 +1,4 @@
-//! Texts about the recording of a real cluster.
+//! Interface text for recordings of real clusters.
 
 super::words! {
     THE_RECORDING: "Recording";

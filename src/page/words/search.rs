@@ -1,4 +1,4 @@
-//! Texts of the background searches: find a failure, explore, check a history.
+//! Interface text for the background searches: finding a counterexample, exploring states and checking a history.
 
 super::words! {
     FIND: "Find a counterexample";

@@ -1,4 +1,4 @@
-//! Texts of the setup panel.
+//! Interface text for the setup panel.
 
 super::words! {
     LINK_BETWEEN: "Link {a}–{b}";

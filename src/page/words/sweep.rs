@@ -1,4 +1,4 @@
-//! Texts of the dialog for many runs.
+//! Interface text for the parameter sweep dialog.
 
 super::words! {
     SWEEP: "Parameter sweep";

@@ -1,4 +1,4 @@
-//! What the page calls a scenario, its fields, and a protocol's rounds.
+//! Display names for scenarios, their fields and a protocol's rounds.
 
 use super::say;
 use quorate::model::{Lang, Spec, Text};
@@ -6,7 +6,7 @@ use quorate::scenario::Scenario;
 use quorate::session::Session;
 use quorate::sim::{FaultType, Shutdown};
 
-/// The title of the scenario: its own, or that of its original, or its protocol and size.
+/// Returns the scenario's title. An untitled scenario is named after its original, its protocol or its size.
 pub(crate) fn title(session: &Session, lang: Lang) -> String {
     let scenario = session.scenario();
     match (scenario.title.get(lang), session.opened().title.get(lang)) {
@@ -29,14 +29,14 @@ pub(crate) fn title(session: &Session, lang: Lang) -> String {
     }
 }
 
-/// The title of a protocol's first story; `None` for others.
+/// Returns a title such as "Raft in a minute" if the scenario is its protocol's introductory story.
 pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
     let is_minute = !scenario.story.is_empty()
         && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
     is_minute.then(|| say(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 
-/// A field of a scenario in words.
+/// Returns the display name of a scenario field.
 pub(crate) fn field_text(field: &str) -> Text {
     match field {
         "weights" => super::FIELD_WEIGHTS,
@@ -59,7 +59,7 @@ pub(crate) fn field_text(field: &str) -> Text {
     }
 }
 
-/// The word for a fault of a manner; `None` for a plain one.
+/// Returns the label of a fault variant, such as a clean shutdown, or `None` for a plain fault.
 pub(crate) const fn manner_text(kind: &FaultType) -> Option<Text> {
     match kind.shutdown() {
         Some(Shutdown::Clean) => Some(super::CLEAN_STOP),
@@ -69,7 +69,8 @@ pub(crate) const fn manner_text(kind: &FaultType) -> Option<Text> {
     }
 }
 
-/// The protocol's word for what a lie makes one more or less.
+/// Returns the protocol's name for the round number, such as term or view, that a forged message increments or
+/// decrements.
 pub(crate) fn round_word(spec: &Spec) -> Text {
     spec.byzantine.map_or(spec.epoch.name, |own| own.round)
 }

@@ -1,4 +1,4 @@
-//! Texts for watching, presenting, and reaching goals.
+//! Interface text for Watch mode, Present mode and goals.
 
 super::words! {
     WATCH_IT_HAPPEN: "Play this run";

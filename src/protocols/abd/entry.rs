@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! ABD's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{Abd, READ, Set, WRITE};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};

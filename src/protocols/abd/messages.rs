@@ -3,10 +3,10 @@
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Held, Key, RequestId, Value};
 
-/// A register at a replica: its value and tag. All replicas begin with [`Tagged::default`].
+/// A replica's copy of a register: a value and its tag. Every replica starts with [`Tagged::default`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tagged {
-    /// The tag: a number and then the node that wrote the value.
+    /// The version tag, which is ordered by number and then by the ID of the writing node.
     pub tag: Ballot,
     /// The request that wrote the value.
     pub by: RequestId,
@@ -15,7 +15,7 @@ pub struct Tagged {
 }
 
 impl Tagged {
-    /// The register in the form in which it is shown to others.
+    /// Converts the register to the protocol-independent form used to inspect a node's state.
     pub(super) const fn held(self, key: Key) -> Held {
         Held { key, version: self.tag, from: Ballot::ZERO, by: self.by, value: self.value }
     }
@@ -83,8 +83,7 @@ impl model::Message for Message {
         match self {
             // A read may return this value at once, if enough replicas have it.
             Self::Answer(_) | Self::Stored(_) => true,
-            // The tag of a write is used only once, also after a crash. A read stores a value with the tag of
-            // another node.
+            // A write's tag must never be reused, even after a crash. A read only writes back an existing tag.
             Self::Store(Store { request, held, .. }) => held.by == *request,
             Self::Query(_) => false,
         }

@@ -100,28 +100,28 @@ type Turn<'a> = model::Turn<'a, Abd>;
 pub struct Durable {
     /// The registers of the node's replica.
     pub registers: BTreeMap<Key, Tagged>,
-    /// The register that was stored last.
+    /// The key of the most recently stored register.
     pub last: Key,
-    /// The highest number that the node has used in a tag.
+    /// The highest sequence number that this node has used in the version tag of a write.
     pub number: u32,
 }
 
 /// One write to the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// A register gets a newer value.
+    /// Stores a newer value in a register.
     Held(Key, Tagged),
-    /// The node uses this number in a tag.
+    /// Records the sequence number that this node has used in a write's version tag, so that it is never reused.
     Number(u32),
 }
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
     replicas: NodeSet,
-    /// Whether a user has changed the weights or thresholds during the run. Then nodes that wrote by the old
-    /// ones may still be writing.
+    /// Whether the user has changed the weights or quorum thresholds during the run. If so, a node that was the
+    /// single writer before the change may still be writing.
     edited: bool,
     set: Set,
     flaws: Flaws,
@@ -252,7 +252,7 @@ impl Abd {
 }
 
 impl Durable {
-    /// The value and tag of a register.
+    /// Returns the value and tag of a register.
     fn held(&self, key: Key) -> Tagged {
         self.registers.get(&key).copied().unwrap_or_default()
     }

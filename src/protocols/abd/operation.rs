@@ -1,4 +1,5 @@
-//! Clients' reads and writes at the node that they asked: two phases each, and any number at the same time.
+//! Coordinates client reads and writes. Each operation has two phases, and any number of operations can run
+//! concurrently.
 
 use super::{
     Answer, Config, Durable, Message, Query, READ, Role, Store, Stored, Tagged, Timer, Turn, WRITE, Why,
@@ -8,7 +9,7 @@ use crate::model::{Ballot, Gathering, Key, NodeId, NodeSet, Outcome, RequestId, 
 use crate::quorum::Tally;
 use std::collections::BTreeMap;
 
-/// The operations under way. A crash makes the node forget them.
+/// The client operations in progress. They are lost in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Operations {
     under_way: BTreeMap<RequestId, Operation>,
@@ -27,9 +28,9 @@ enum Phase {
     /// Asks a read quorum for its values and tags.
     Query {
         answers: Tally,
-        /// The answer with the highest tag.
+        /// The value with the highest version tag among the replies so far.
         newest: Tagged,
-        /// The replicas that have answered with this tag.
+        /// The replicas that have replied with the tag of `newest`.
         agree: NodeSet,
     },
     /// Stores a value at a write quorum.
@@ -73,14 +74,16 @@ impl Operations {
         Some(Gathering { phase, epoch: tag.bits(), yes: tally.yes(), no: tally.no() })
     }
 
-    /// The first operation: its register, the value if it is a write, and what it stores in its second phase.
+    /// Returns the first pending operation's key, its value if it is a write, and the tagged value being stored if
+    /// it is in phase 2.
     pub(super) fn first(&self) -> Option<(Key, Option<Value>, Option<Tagged>)> {
         let Operation { key, write, phase } = self.under_way.values().next()?;
         let held = if let Phase::Store { held, .. } = phase { Some(*held) } else { None };
         Some((*key, *write, held))
     }
 
-    /// Whether a message answers the first operation in its present phase.
+    /// Returns whether a message is a reply to the current phase of the first pending operation, or `None` if no
+    /// operation is pending.
     pub(super) fn awaits(&self, message: &Message) -> Option<bool> {
         let (first, operation) = self.under_way.first_key_value()?;
         Some(matches!(
@@ -94,7 +97,7 @@ impl Operations {
         self.under_way.len() as u32
     }
 
-    /// Begins a client's read, or its write of a value.
+    /// Starts a client operation: a write if `value_to_write` is `Some`, and a read otherwise.
     pub(super) fn begin(
         &mut self,
         turn: &mut Turn<'_>,
@@ -184,8 +187,8 @@ impl Operations {
         }
     }
 
-    /// A read has found the newest value. Before it returns the value, a write quorum has to hold it, so that
-    /// no later read finds an older one.
+    /// Handles the end of a read's query phase. The newest value must be stored at a write quorum before it is
+    /// returned, so that no later read finds an older value.
     fn has_read(
         &mut self,
         turn: &mut Turn<'_>,
@@ -208,7 +211,7 @@ impl Operations {
         self.store(turn, request, Operation { key, write: None, phase: stored(newest) });
     }
 
-    /// Begins the second phase.
+    /// Begins an operation's second phase by asking all replicas to store its tagged value.
     fn store(&mut self, turn: &mut Turn<'_>, request: RequestId, operation: Operation) {
         turn.tell(turn.config.replicas, operation.message(request));
         self.under_way.insert(request, operation);
@@ -245,7 +248,7 @@ impl Operations {
         }
     }
 
-    /// Asks replicas again that have not answered, as messages may be lost.
+    /// Resends requests to the replicas that have not replied, because messages may be lost.
     pub(super) fn on_resend(&mut self, turn: &mut Turn<'_>, disk: &mut Durable) {
         if self.under_way.is_empty() {
             turn.because(Why::IgnoredResend {});
@@ -273,8 +276,8 @@ fn stored(held: Tagged) -> Phase {
     Phase::Store { held, acks: Tally::new(WRITE) }
 }
 
-/// A tag higher than the given one, and higher than all that this node has used: two writes of the same node
-/// must not share a tag, neither at the same time nor before and after a crash.
+/// Tags `value` with a tag above `newest` and above every tag that this node has used. Two writes by one node must
+/// never share a tag, even if they are concurrent or separated by a crash.
 fn next_tag(turn: &mut Turn<'_>, disk: &mut Durable, by: RequestId, newest: Ballot, value: Value) -> Tagged {
     let number = newest.round().max(disk.number).saturating_add(1);
     turn.persist(disk, Write::Number(number));

@@ -1,5 +1,4 @@
-//! The picture of ABD: a ring of replicas with the tag and value of the first register, and the operation that
-//! each carries out.
+//! The ABD diagram: a ring of replicas, each showing the tag and value of its first register and its current operation.
 
 use super::{Abd, Config, READ, WRITE};
 use crate::model::picture::{Card, Chip, Label, Layout};

@@ -1,4 +1,4 @@
-//! The rounds of ABD, and the words for them in a sequence diagram.
+//! ABD's rounds and their labels in sequence diagrams.
 
 use super::{READ, WRITE};
 use crate::model::rounds::{Needs, RoundKind, RoundTable};

@@ -1,10 +1,10 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! Declares the protocol's phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, MeetRule, Source, SpanRange, Spec};
 
-/// The fixed properties of the ABD register.
+/// The static description of the ABD register.
 pub const SPEC: Spec = Spec {
     id: "abd",
     name: text!("name", "ABD register"),

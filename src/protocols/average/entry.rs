@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for average consensus: its guarantees, its checked properties and the scenarios that
+//! demonstrate them.
 
 use super::properties::{Close, MeanAtRisk, MeanMoved, MeanPreserved};
 use super::{Average, Graph, Scheme, Set, chosen};
@@ -71,9 +72,9 @@ impl Listed for Average {
     };
 }
 
-/// Numbers count as close if they differ by less than a thousandth.
+/// Values count as converged if they differ by less than a thousandth.
 const WITHIN: i64 = Mass::UNIT / 1_000;
-/// The number of rounds to wait if, by the theory, the numbers never converge.
+/// The number of rounds to wait when theory predicts that the values never converge.
 const ROUNDS_MAX: u64 = 400;
 
 fn factor(setup: &Setup<'_>) -> f64 {
@@ -86,10 +87,10 @@ fn mean(numbers: impl ExactSizeIterator<Item = i64>) -> i64 {
     numbers.sum::<i64>() / count
 }
 
-/// The number of rounds that it may take until numbers up to 255 apart are close.
+/// Returns an upper bound on the rounds needed to converge from initial values up to 255 apart.
 fn rounds(setup: &Setup<'_>) -> u64 {
-    // Once a node was down, the shares of push-sum may arrive one round late for ever. Then not even a
-    // complete graph converges faster than this.
+    // After a node has been down, push-sum shares may permanently arrive one round late. Even a complete graph then
+    // converges no faster than this.
     let least = if chosen(setup).1 == Scheme::PushSum { 0.6 } else { 0.0 };
     let factor = factor(setup).max(least);
     let apart = 255.0 * (setup.rule.nodes() as f64).sqrt() * Mass::UNIT as f64 / WITHIN as f64;
@@ -97,7 +98,7 @@ fn rounds(setup: &Setup<'_>) -> u64 {
     (rounds as u64).saturating_add(2).min(ROUNDS_MAX)
 }
 
-/// The distance of all numbers from their mean, for each round that all nodes have completed.
+/// Returns the Euclidean distance of the nodes' values from their mean, for each round that all nodes have completed.
 fn distances(run: &dyn Cluster) -> Vec<f64> {
     let nodes = run.rule().nodes();
     let mut now = vec![(0, 0_i64); nodes];
@@ -111,7 +112,7 @@ fn distances(run: &dyn Cluster) -> Vec<f64> {
         } else if let Detail::Role { epoch, .. } = detail
             && epoch > *round
         {
-            // The node ends its round with the number that it held in it.
+            // Record the value that the node held in the round that just ended.
             let place = *round as usize;
             if rounds.len() <= place {
                 rounds.resize(place + 1, (0, 0, 0));
@@ -123,14 +124,14 @@ fn distances(run: &dyn Cluster) -> Vec<f64> {
         }
     }
     let whole = rounds.iter().skip(1).take_while(|(.., count)| *count == nodes);
-    // All steps but the last use whole numbers: if the numbers are nearly equal, floats would leave only
-    // rounding errors.
+    // Use integers until the last step, because floats would leave only rounding errors when the values are nearly
+    // equal.
     let count = nodes as i128;
     whole.map(|(sum, squares, _)| ((squares * count - sum * sum) as f64 / nodes as f64).sqrt()).collect()
 }
 
-/// The average factor by which the distance has shrunk in a round. Only rounds count in which the distance
-/// was more than rounding errors, and of these only the later half. `None` if there are too few rounds.
+/// Returns the average factor by which the distance from the mean shrank per round, or `None` if there are too few
+/// rounds. Uses the second half of the rounds in which the distance exceeded rounding errors.
 fn measured(run: &dyn Cluster) -> Option<f64> {
     let distances = distances(run);
     let fine = distances.iter().take_while(|distance| **distance > 10_000.0).count();
@@ -141,7 +142,8 @@ fn measured(run: &dyn Cluster) -> Option<f64> {
     Some(libm::pow(distances[until] / distances[from], 1.0 / (until - from) as f64))
 }
 
-/// Whether a node has missed a message, or another event has happened that the theory does not consider.
+/// Returns whether the run has a fault, a manual action or a missed message, none of which the predicted
+/// convergence rate accounts for.
 fn is_disturbed(run: &dyn Cluster) -> bool {
     let without = run.spec().rules.iter().position(|rule| rule.name == "MoveWithout");
     let sieve = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
@@ -171,8 +173,8 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         },
         predicted: Some(shown(predicted)),
         measured: measured.map(shown),
-        // If shares are symmetric and every message arrives, no start is slower than predicted. For push-sum
-        // the theory only describes the long run.
+        // If shares are symmetric and every message arrives, the prediction is an upper bound for all initial
+        // values. For push-sum, it only holds asymptotically.
         agrees: measured.map(|measured| measured < predicted + 1e-3).filter(|holds| *holds || is_foretold),
     };
     let nodes = run.rule().originals();
@@ -186,8 +188,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         name: text!("figure.mean-of-all-numbers", "mean of all values"),
         predicted: Some(round(should)),
         measured: Some(round(is)),
-        // Between two rounds some nodes have moved and others have not, and the numbers of push-sum are
-        // ratios.
+        // The means may differ while only some nodes have finished a round, and with push-sum, whose values are ratios.
         agrees: Some((should - is).abs() < WITHIN).filter(|holds| {
             let mut epochs = crate::model::NodeId::all(nodes).map(|node| run.inspect(node).epoch);
             let first = epochs.next();

@@ -3,16 +3,17 @@
 
 use std::cell::RefCell;
 
-/// The number of times that the range of an eigenvalue is halved, which is enough for all its digits.
+/// The number of bisection steps per eigenvalue, which is enough for full `f64` precision.
 const HALVINGS: u32 = 56;
-/// Smaller numbers count as zero.
+/// Magnitudes below this value are treated as zero.
 const NOTHING: f64 = 1e-30;
 
 /// A matrix and its eigenvalues.
 type Solved = (Vec<Vec<f64>>, Vec<f64>);
 
 thread_local! {
-    /// The latest results. A run has at most two matrices, and a fork two more; a page asks for them at every moment.
+    /// The four most recently analysed matrices and their eigenvalues, cached because the page requests them
+    /// constantly. A run needs at most two matrices, and a fork of the run two more.
     static SOLVED: RefCell<[Solved; 4]> = RefCell::default();
 }
 
@@ -43,8 +44,8 @@ fn solve(matrix: &[Vec<f64>]) -> Vec<f64> {
     (0..matrix.len()).map(value).collect()
 }
 
-/// A matrix with the same eigenvalues and only three diagonals. For each row: its entry on the diagonal, and the
-/// square of the next one.
+/// Reduces a matrix to tridiagonal form, which preserves its eigenvalues. Returns each row's diagonal entry and the
+/// square of the entry to its right.
 fn tridiagonal(mut a: Vec<Vec<f64>>) -> Vec<(f64, f64)> {
     let dot = |one: &[f64], other: &[f64]| one.iter().zip(other).map(|(x, y)| x * y).sum::<f64>();
     let mut band = Vec::new();
@@ -70,7 +71,7 @@ fn tridiagonal(mut a: Vec<Vec<f64>>) -> Vec<(f64, f64)> {
     band
 }
 
-/// The number of eigenvalues of such a matrix that are not above a limit (Sturm).
+/// Counts the eigenvalues of a tridiagonal matrix that are at most `limit`, using a Sturm sequence.
 fn count_below(band: &[(f64, f64)], limit: f64) -> usize {
     let mut carried = 0.0;
     let is_negative = |(diagonal, square): &&(f64, f64)| {
@@ -82,14 +83,14 @@ fn count_below(band: &[(f64, f64)], limit: f64) -> usize {
     band.iter().filter(is_negative).count()
 }
 
-/// The second greatest eigenvalue by absolute value. The greatest is 1 in a matrix of shares.
+/// Returns the second-largest eigenvalue magnitude of a link weight matrix, whose largest eigenvalue is 1.
 pub(super) fn factor_of(matrix: &[Vec<f64>]) -> f64 {
     let values = eigenvalues(matrix);
     let Some((_, rest)) = values.split_last() else { return 0.0 };
     rest.iter().fold(0.0, |most: f64, value| most.max(value.abs()))
 }
 
-/// The second smallest eigenvalue, and the greatest.
+/// Returns the second-smallest and the largest eigenvalue.
 pub(super) fn spread_of(matrix: &[Vec<f64>]) -> (f64, f64) {
     let values = eigenvalues(matrix);
     (values.get(1).copied().unwrap_or(0.0), values.last().copied().unwrap_or(0.0))

@@ -1,4 +1,4 @@
-//! The graph of neighbours, and the share of each link.
+//! The communication graph and the weight (share) of each link.
 
 use super::Scheme;
 use super::factor::{factor_of, spread_of};
@@ -9,7 +9,7 @@ use crate::model::{Mass, NodeId, NodeSet};
 pub enum Shape {
     /// Each node is linked to the one before and the one after.
     Ring,
-    /// The same as a ring, but not closed.
+    /// The nodes form a line, in which each node is linked to the next.
     Path,
     /// All nodes are linked to the first.
     Star,
@@ -17,13 +17,13 @@ pub enum Shape {
     Complete,
     /// A grid that is as square as possible; the last row may be shorter.
     Grid,
-    /// A random tree, and each other link with a probability of 30 %. The number is the seed.
+    /// A random tree, plus each remaining link with a probability of 30 %. The field is the random seed.
     Random(u32),
     /// A graph drawn by the user: bit j(j−1)/2 + i is the link between nodes i < j, counted from 0.
     Drawn(u128),
 }
 
-/// A share as a fraction.
+/// The weight of a link, as a fraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
     /// The numerator.
@@ -33,8 +33,8 @@ pub struct Share {
 }
 
 impl Share {
-    /// Returns this share of a number, rounded towards zero. Opposite numbers have opposite shares, so one
-    /// end of a link takes exactly as much as the other gives.
+    /// Multiplies `number` by this fraction, rounding towards zero. The rounding is symmetric, so one end of a link
+    /// gains exactly what the other loses.
     #[must_use]
     pub fn of(self, number: i64) -> i64 {
         (i128::from(number) * i128::from(self.over) / i128::from(self.under.max(1))) as i64
@@ -122,8 +122,8 @@ impl Graph {
         self.neighbours(node).len() as i64
     }
 
-    /// The share of the link between two neighbours, as a function of both. With push-sum, it is the share
-    /// that the second node gives to the first.
+    /// Returns a function that maps two neighbours to the weight of their link. With push-sum, this is the fraction
+    /// that the second node sends to the first.
     pub fn shares(&self, scheme: Scheme) -> impl Fn(usize, usize) -> Share + '_ {
         let greatest = (0..self.nodes()).map(|node| self.degree(node)).max().unwrap_or(0);
         let best = match scheme {
@@ -149,7 +149,7 @@ impl Graph {
         }
     }
 
-    /// The weight of [`Scheme::BestConstant`], in billionths.
+    /// Returns the uniform link weight that converges fastest ([`Scheme::BestConstant`]), in billionths.
     #[must_use]
     pub fn best_constant(&self) -> i64 {
         let (slow, fast) = spread_of(&self.laplacian());
@@ -157,9 +157,9 @@ impl Graph {
         (best * Mass::UNIT as f64 + 0.5) as i64
     }
 
-    /// The factor by which the distance from the mean shrinks in a round, in the long run. Below 1 the
-    /// numbers converge; at 1 they never do. It is the second greatest eigenvalue of the matrix of shares, by
-    /// absolute value.
+    /// Returns the convergence factor, by which the distance from the mean asymptotically shrinks each round. The
+    /// values converge only if it is below 1. It is the second-largest eigenvalue magnitude of the link weight
+    /// matrix.
     #[must_use]
     pub fn factor(&self, scheme: Scheme) -> f64 {
         let nodes = self.nodes();

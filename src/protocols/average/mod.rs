@@ -120,15 +120,16 @@ variants! {
 pub struct Durable {
     /// The node's round, from 1; 0 before the first round.
     round: u32,
-    /// The node's number, or with push-sum its sum, in billionths.
+    /// The node's value, or its sum with push-sum, in billionths.
     sum: i64,
-    /// The node's weight, in billionths; only with push-sum.
+    /// The push-sum weight, in billionths. The node's estimate of the mean is `sum` divided by this weight.
     weight: i64,
-    /// The total that the node has given to each neighbour: sum and weight.
+    /// The cumulative (sum, weight) that push-sum has sent to each neighbour, in billionths. All neighbours get the
+    /// same amount.
     given: (i64, i64),
     /// The number of neighbours.
     degree: i64,
-    /// The total that the node has taken from each neighbour.
+    /// The running totals of sum and weight that the node has received from each neighbour.
     taken: BTreeMap<NodeId, (i64, i64)>,
     /// The number of neighbours' messages that the node has missed.
     missed: u32,
@@ -137,26 +138,26 @@ pub struct Durable {
 /// One write to the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// The node takes a neighbour's shares.
+    /// The node adds a neighbour's push-sum shares to its own sum and weight.
     Took {
-        /// The neighbour.
+        /// The neighbour that sent the push-sum shares.
         from: NodeId,
-        /// The total that the neighbour has given so far.
+        /// The total sum and weight that the neighbour has sent so far.
         all: (i64, i64),
-        /// The node's new sum.
+        /// The node's push-sum numerator after adding the received share, in billionths.
         sum: i64,
-        /// The node's new weight.
+        /// The node's push-sum denominator after adding the received share, in billionths.
         weight: i64,
     },
-    /// A round begins.
+    /// Records the node's state at the start of an averaging round.
     Began {
-        /// The round.
+        /// The number of the averaging round that begins.
         round: u32,
-        /// The sum that the node holds in it.
+        /// The node's value, or its push-sum numerator, at the start of the round, in billionths.
         sum: i64,
-        /// The weight that the node holds in it.
+        /// The node's push-sum denominator at the start of the round, in billionths.
         weight: i64,
-        /// The total that each neighbour has been given so far.
+        /// The total sum and weight sent to each neighbour so far.
         given: (i64, i64),
         /// The number of neighbours.
         degree: i64,
@@ -165,40 +166,40 @@ pub enum Write {
     },
 }
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     graph: Graph,
     scheme: Scheme,
-    /// The neighbours of each node, with the share of each link.
+    /// For each node, its neighbours and the averaging weight of the link to each of them.
     shares: Vec<Vec<(NodeId, Share)>>,
-    /// The first number of each node, in billionths.
+    /// The initial value of each node, in billionths.
     own: Vec<i64>,
     round: Span,
-    /// For a flaw: the nodes that use another share for a link than its other end does.
+    /// The nodes that weight a link differently from its other end, because the `own-degree` flaw is enabled.
     mistaken: NodeSet,
 }
 
-/// A node.
+/// A node that runs average consensus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Average {
     me: NodeId,
     disk: Durable,
-    /// The messages of neighbours in this round.
+    /// The value (or sum) and weight received from each neighbour in this round.
     heard: BTreeMap<NodeId, (i64, i64)>,
     /// The neighbours whose messages were missing in the round before.
     without: NodeSet,
 }
 
 impl Config {
-    /// The first number of each node, in billionths.
+    /// Returns the initial value of each node, in billionths.
     #[must_use]
     pub fn own(&self) -> &[i64] {
         &self.own
     }
 }
 
-/// The shape and the scheme that settings choose.
+/// Returns the graph shape and link weight scheme selected by the settings.
 #[must_use]
 pub fn chosen(setup: &Setup<'_>) -> (Shape, Scheme) {
     let set = Set::of(setup.settings);
@@ -241,7 +242,7 @@ impl Protocol for Average {
         let shares = (0..nodes)
             .map(|a| graph.neighbours(a).iter().map(|b| (b, share(a, b.index()))).collect())
             .collect();
-        // The first numbers do not change when a user edits the weights later.
+        // The initial values do not change if the user edits the weights later.
         let own = (0..nodes).map(|node| {
             Mass::UNIT
                 * match set.start {
@@ -341,7 +342,8 @@ impl Average {
         ratio(self.disk.sum, self.disk.weight)
     }
 
-    /// The amount that the node has put in: its sum and all that it has given, less all that it has taken.
+    /// Returns the node's contribution to the cluster-wide total that averaging conserves: its own sum and weight,
+    /// plus all that it has sent, minus all that it has received.
     fn mass(&self) -> Mass {
         let Durable { sum, weight, given, degree, ref taken, missed, .. } = self.disk;
         let taken = taken.values().fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
@@ -383,7 +385,7 @@ impl Average {
         turn.because(Why::Hear { from, level: milli(told.0) });
     }
 
-    /// Ends the round: moves towards the neighbours' numbers, and begins a later round.
+    /// Ends the round by moving the node's value towards its neighbours' values, and begins round `next`.
     fn end_round(&mut self, turn: &mut Turn<'_>, next: u32) {
         let shares = &turn.config.shares[self.me.index()];
         let heard: NodeSet = self.heard.keys().copied().collect();
@@ -395,7 +397,7 @@ impl Average {
             let Some(told) = self.heard.get(from).copied() else { continue };
             if turn.config.scheme == Scheme::PushSum {
                 let taken = self.disk.taken.get(from).copied().unwrap_or_default();
-                // A smaller total means that the neighbour has lost its disk, and begins anew.
+                // A smaller total means that the neighbour has lost its disk and started over.
                 if told.1 > taken.1 {
                     (sum, weight) = (sum + told.0 - taken.0, weight + told.1 - taken.1);
                     // Both are written together: a crash between two writes would lose the share.
@@ -464,14 +466,14 @@ impl Average {
     }
 }
 
-/// The smallest weight of a part. A node that could only give less does not divide its weight. With this
-/// weight, an error of a billionth in the sum changes the ratio by a millionth at most. While no message is
-/// lost, every node always has more, on any graph: a node with d neighbours, where D is the greatest degree,
-/// never has less than (1 + d) / (1 + D) before it divides.
+/// The smallest weight that push-sum sends. A node whose shares would be smaller keeps all its weight. At this
+/// weight, an error of a billionth in the sum changes the ratio by at most a millionth. The limit is only reached
+/// if messages are lost: otherwise, a node of degree d in a graph of maximum degree D has a weight of at least (1 +
+/// d) / (1 + D) before splitting it.
 const LEAST_WEIGHT: i64 = Mass::UNIT / 1_000;
 
-/// Divides a sum and its weight into equal parts, and returns one of them. The part of the sum corresponds to
-/// the part of the weight, so that the part has the same ratio as the whole.
+/// Splits a sum and its weight into equal parts and returns one part, which has the same ratio of sum to weight as
+/// the whole.
 fn part(sum: i64, weight: i64, parts: i64) -> (i64, i64) {
     let heft = weight / parts;
     if heft < LEAST_WEIGHT {
@@ -527,7 +529,7 @@ impl model::Message for Message {
     }
 
     fn promises(&self) -> bool {
-        // All these messages give something away: after a crash the node must not have it again.
+        // Every message transfers mass, which the sender must not regain by crashing.
         true
     }
 }

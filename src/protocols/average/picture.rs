@@ -1,4 +1,4 @@
-//! The picture of averaging: the graph, with the number of each node.
+//! The diagram for average consensus: the graph, with each node's value.
 
 use crate::model::picture::{Label, Layout};
 

@@ -1,4 +1,4 @@
-//! The rounds of averaging, and the words for them in a sequence diagram.
+//! The rounds of average consensus and their labels in sequence diagrams.
 
 use crate::model::rounds::{RoundKind, RoundTable};
 

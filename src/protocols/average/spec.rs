@@ -1,10 +1,10 @@
-//! The fixed properties of the protocol: its roles, timers and settings, and their names.
+//! Declares the protocol's roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{choices, flaws, number, roles, settings, span, timers};
 use crate::model::{ArgKind, Epoch, SettingKind, Source, Span, Spec};
 
-/// The fixed properties of average consensus.
+/// The static description of average consensus.
 pub const SPEC: Spec = Spec {
     id: "average",
     name: text!("name", "Average consensus"),

@@ -5,11 +5,11 @@ use crate::model::{Index, NodeId, NodeSet, Phase, SignedVote};
 /// A vote, and the nodes that have signed it.
 pub type Tally = (SignedVote, NodeSet);
 
-/// The most different votes that a node holds before its run stops as too long.
+/// The maximum number of distinct votes that a node may store before the run is stopped as too long.
 const VOTES_MAX: usize = 8_192;
 
-/// Votes in their order. A signer counts once for each, however often its vote arrives; one that signs two different
-/// votes counts for both.
+/// A sorted collection of votes and their signers. Duplicate signatures count once. A node that signs two different
+/// votes counts towards both.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Book(Vec<Tally>);
 
@@ -23,7 +23,7 @@ impl Book {
         }
     }
 
-    /// Adds signatures, and returns the number of new ones.
+    /// Merges votes and their signers into the store, and returns the number of signatures that were new.
     pub fn merge(&mut self, tallies: &[Tally]) -> u32 {
         let add = |(vote, signers): &Tally| {
             let found = self.0.binary_search_by(|(known, _)| known.cmp(vote));
@@ -39,12 +39,12 @@ impl Book {
         tallies.iter().map(add).sum()
     }
 
-    /// The votes for later slots than this one.
+    /// Returns the votes for all slots after `slot`.
     pub fn after(&self, slot: Index) -> &[Tally] {
         &self.0[self.0.partition_point(|(vote, _)| vote.slot <= slot)..]
     }
 
-    /// The votes for a slot. Every message asks for them several times, and mostly for those of the last slot.
+    /// Returns the votes for a slot. This is called several times per message, usually for the last slot.
     pub fn at(&self, slot: Index) -> &[Tally] {
         let is_last = self.0.last().is_none_or(|(vote, _)| vote.slot <= slot);
         let end = self.0.len() - if is_last { 0 } else { self.after(slot).len() };
@@ -52,14 +52,14 @@ impl Book {
         &self.0[end - count..end]
     }
 
-    /// The signers for each round and command of a slot in one phase, in that order.
+    /// Returns the votes for a slot and phase with their signers, grouped and sorted by round and command.
     pub fn tallies(&self, slot: Index, phase: Phase) -> impl DoubleEndedIterator<Item = Tally> {
         let same = self.at(slot).chunk_by(|one, other| one.0.joins(&other.0));
         let same = same.filter(move |same| usize::from(same[0].0.phase) == phase);
         same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))))
     }
 
-    /// The nodes that have signed any vote of a slot that fits.
+    /// Returns the nodes that have signed any vote for `slot` that matches the predicate.
     pub fn signers(&self, slot: Index, fits: impl Fn(&SignedVote) -> bool) -> NodeSet {
         let fitting = self.at(slot).iter().filter(|(vote, _)| fits(vote));
         fitting.fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))
@@ -70,7 +70,7 @@ impl Book {
         self.0.drain(..self.0.len() - self.after(slot).len());
     }
 
-    /// Whether it holds too much to go on with.
+    /// Returns whether the number of votes exceeds the limit at which the run is stopped.
     pub fn is_overgrown(&self) -> bool {
         self.0.len() > VOTES_MAX
     }

@@ -1,8 +1,9 @@
-//! What the protocols that tolerate liars share: the signed votes that a node holds, and its service to clients.
+//! Code shared by the Byzantine fault-tolerant protocols: storing signed votes and handling client requests.
 //!
-//! No signature is computed. A vote counts for the node that sent it, and a message that passes on the votes or
-//! certificates of others is one that a liar [cannot change](crate::model::Byzantine::passed_on). A client's request is
-//! signed as well, so a liar can make up only [empty blocks](crate::model::Command::empty_block).
+//! Signatures are not computed. A vote counts for its sender, and a Byzantine node [cannot
+//! change](crate::model::Byzantine::passed_on) a message that relays other nodes' votes or certificates. Client
+//! requests also count as signed, so a Byzantine node can forge only [empty
+//! blocks](crate::model::Command::empty_block).
 
 crate::model::translations!(crate::byzantine);
 
@@ -17,10 +18,10 @@ use crate::model::{Command, Entry, Index, Log, Op, Weight};
 use crate::quorum::Rule;
 use std::sync::Arc;
 
-/// The most entries that one message hands to a node that is behind.
+/// The maximum number of entries sent to a lagging node in one message.
 const CATCH_UP_MAX: usize = 64;
 
-/// The least weight that is more than a third: nodes with that much include an honest one.
+/// Returns the smallest weight above a third of the total. Any set of nodes with this weight includes an honest node.
 pub(crate) fn more_than_a_third(rule: &Rule) -> Weight {
     Weight(rule.total().0 / 3 + 1)
 }
@@ -30,7 +31,7 @@ pub(crate) fn entries_after(log: &Log, after: Index) -> Arc<[Entry]> {
     log.iter_from(after + 1).take(CATCH_UP_MAX).copied().collect()
 }
 
-/// The chip of a command at a place of the log, in the colour of its value.
+/// Returns the diagram chip for the command in a log slot, coloured by its value.
 pub(crate) fn chip(slot: Index, command: Command) -> Chip {
     let chip = Chip::of(slot).worded(text!("{0}: {1}"));
     match command.op.value() {
@@ -40,7 +41,7 @@ pub(crate) fn chip(slot: Index, command: Command) -> Chip {
     }
 }
 
-/// The chips of the last entries of a log.
+/// Returns the diagram chips for the last `count` entries of a log.
 pub(crate) fn last_chips(log: &Log, count: u32) -> impl Iterator<Item = Chip> {
     let first = Index(log.last_index().0.saturating_sub(count) + 1);
     first.onward().zip(log.iter_from(first)).map(|(slot, entry)| chip(slot, entry.command))

@@ -1,13 +1,13 @@
-//! The requests that wait for a place in the log, and the registers that the log leads to.
+//! Pending client requests, and the key-value state that results from applying the log.
 
 use crate::machines::Kv;
 use crate::model::{Command, Entry, Index, Log, Outcome, Protocol, Turn};
 use std::collections::VecDeque;
 
-/// The most requests that wait at a node before its run stops as too long.
+/// The maximum number of pending requests at a node before the run is stopped as too long.
 const WAITING_MAX: usize = 4_096;
 
-/// A node's service to clients. Every node answers every request that it executes.
+/// Queues and executes client requests. Every node replies to every request that it executes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Service {
     /// The requests that are not executed yet, in the order of their arrival.
@@ -15,19 +15,19 @@ pub struct Service {
     pub kv: Kv,
 }
 
-/// What a request is to a node.
+/// Whether a node has seen an incoming request before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// It waits from now on.
+    /// The request is new and has been queued.
     New,
-    /// It was waiting already.
+    /// The request was already queued.
     Known,
-    /// It was executed, and the client is answered again.
+    /// The request was already executed, and the client gets another reply.
     Done,
 }
 
 impl Service {
-    /// The service after a start: the log is applied again, and no client is answered.
+    /// Rebuilds the state at start-up by reapplying the log, without replying to clients.
     pub fn replay<P: Protocol>(log: &Log, turn: &mut Turn<'_, P>) -> Self {
         let mut service = Self::default();
         for (slot, entry) in Index(1).onward().zip(log.iter_from(Index(1))) {
@@ -37,10 +37,10 @@ impl Service {
         service
     }
 
-    /// Takes a request, from its client or from another node.
+    /// Handles a request from a client or forwarded by another node.
     pub fn hear<P: Protocol>(&mut self, command: Command, turn: &mut Turn<'_, P>) -> Heard {
         if self.kv.has_applied(command.request) {
-            // A write changes nothing the second time. A read sees a later state, which its client may still be told.
+            // Reapplying a write has no effect. A repeated read sees a later state, which is still a valid result.
             turn.reply(command.request, self.kv.apply(&command));
             Heard::Done
         } else if self.waiting.contains(&command) {
@@ -51,7 +51,8 @@ impl Service {
         }
     }
 
-    /// Executes an entry that was just written to the log, and answers its client. Returns whether it has one.
+    /// Executes an entry that was just written to the log and replies to its client. Returns whether the entry has
+    /// a client.
     pub fn execute<P: Protocol>(&mut self, slot: Index, entry: Entry, turn: &mut Turn<'_, P>) -> bool {
         turn.decide(slot, entry);
         let Some(outcome) = self.apply(&entry.command) else { return false };
@@ -68,7 +69,7 @@ impl Service {
         })
     }
 
-    /// Whether it holds too much to go on with.
+    /// Returns whether the number of pending requests exceeds the limit at which the run is stopped.
     pub fn is_overgrown(&self) -> bool {
         self.waiting.len() > WAITING_MAX
     }

@@ -3,13 +3,13 @@
 use super::{Accept, Accepted, Durable, Nack, Prepare, Promise, Turn, Why, Write};
 use crate::model::{Ballot, NodeId};
 
-/// A prepare: promises the ballot, and says what has been accepted below it.
+/// Handles `Prepare` by promising the ballot and reporting the last accepted state.
 pub(super) fn on_prepare(turn: &mut Turn<'_>, disk: &mut Durable, from: NodeId, ask: &Prepare) {
     let Prepare { key, ballot } = *ask;
     let register = disk.register(key);
     let promised = register.promised;
     if ballot == register.accepted.ballot {
-        // A late copy: its proposer has gone on to phase 2, and here it has its way already.
+        // This is a late duplicate, because this acceptor has already accepted the ballot in phase 2.
         turn.because(Why::LatePrepare { key, ballot });
         return;
     }
@@ -27,7 +27,8 @@ pub(super) fn on_prepare(turn: &mut Turn<'_>, disk: &mut Durable, from: NodeId, 
     turn.send(from, Promise { key, ballot, accepted });
 }
 
-/// An accept: takes the state unless a higher ballot is promised, and promises the proposer's next.
+/// Handles `Accept`. Unless a higher ballot has been promised, accepts the state and promises the proposer's next
+/// ballot.
 pub(super) fn on_accept(turn: &mut Turn<'_>, disk: &mut Durable, from: NodeId, ask: &Accept) {
     let Accept { key, state, next } = *ask;
     let register = disk.register(key);
@@ -38,17 +39,17 @@ pub(super) fn on_accept(turn: &mut Turn<'_>, disk: &mut Durable, from: NodeId, a
         turn.because(Why::RefuseAccept { key, ballot, promised, value });
         return refuse(turn, from, Nack { key, ballot, promised });
     } else {
-        // The promise is not erased but kept at the ballot accepted, or the next: an acceptor that accepts a ballot
-        // takes nothing below it.
+        // Keep the promise at the accepted or the next ballot instead of erasing it, so that the acceptor rejects
+        // all lower ballots.
         turn.persist(disk, Write::Accepted(key, state, ballot.max(next)));
         turn.because(Why::Accept { key, ballot, value, next });
     }
-    // Somebody else may have been promised a higher one since.
+    // A higher ballot may have been promised to another proposer in the meantime.
     let kept = if disk.register(key).promised == next { next } else { Ballot::ZERO };
     turn.send(from, Accepted { key, ballot, next: kept });
 }
 
-/// Being told is an optimisation: without it, the proposer finds out by waiting.
+/// Sends a `Nack` if they are enabled. This is an optimisation, because the proposer would otherwise time out.
 fn refuse(turn: &mut Turn<'_>, to: NodeId, nack: Nack) {
     if turn.config.set.nack {
         turn.send(to, nack);

@@ -1,4 +1,4 @@
-//! The protocol's promises and uses, and the scenarios that show them.
+//! CASPaxos's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::ChangeChain;
 use super::{ACCEPT, CasPaxos, PREPARE, Set};
@@ -53,7 +53,7 @@ impl Listed for CasPaxos {
         goals: |setup| {
             let retry = Set::of(setup.settings).retry.most.0;
             Goals {
-                // Competing proposers back off, ever longer.
+                // Competing proposers back off exponentially.
                 eventually: vec![(Box::new(Answers::new(GROUND)), Span(16 * retry))],
                 sometimes: vec![Box::new(Answered)],
             }

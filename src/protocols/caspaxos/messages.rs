@@ -3,19 +3,19 @@
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Fact, Forge, Forgery, Held, Key, RequestId, Value};
 
-/// A state of a register: the result of a change to the previous state. [`State::default`] is the one before the
-/// first change.
+/// A register's state, which results from applying a change to the previous state. [`State::default`] is the
+/// initial state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
-    /// The ballot in which it was sent to be accepted.
+    /// The ballot in which this state was proposed.
     pub ballot: Ballot,
-    /// The ballot of the state that it was made from.
+    /// The ballot of the state from which this state was derived.
     pub from: Ballot,
-    /// The request that changed the value last: an identity keeps it.
+    /// The last request that changed the value. An identity change, such as a read, preserves it.
     pub by: RequestId,
-    /// The request that did so in the state that it was made from.
+    /// The last client request that had changed the value as of the parent state, from which this state was derived.
     pub before: RequestId,
-    /// The value; `None`: never written.
+    /// The value, or `None` if the register has never been written.
     pub value: Option<Value>,
 }
 
@@ -23,7 +23,7 @@ impl State {
     /// A state's approximate size on the wire: two ballots, two requests, a value.
     pub(super) const BYTES: u32 = 24;
 
-    /// The state as observers see it.
+    /// Converts the state to the protocol-independent form used to inspect a node.
     pub(super) const fn held(self, key: Key) -> Held {
         Held { key, version: self.ballot, from: self.from, by: self.by, value: self.value }
     }
@@ -79,7 +79,7 @@ variants! {
 }
 
 impl Message {
-    /// The register that it is about, and the highest ballot that it speaks of.
+    /// Returns the message's key and the highest ballot that it mentions.
     pub(super) fn about(&self) -> (Key, Ballot) {
         match *self {
             Self::Prepare(Prepare { key, ballot }) | Self::Promise(Promise { key, ballot, .. }) => {
@@ -119,7 +119,7 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // A ballot is used once, also by a proposer that has crashed: one that rides along, too.
+            // A ballot must never be reused, even after a crash. This includes a ballot piggybacked on an `Accept`.
             Self::Prepare(_) | Self::Promise(_) | Self::Accepted(_) => true,
             Self::Accept(Accept { next, .. }) => *next != Ballot::ZERO,
             Self::Nack(_) => false,

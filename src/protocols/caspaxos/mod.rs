@@ -110,11 +110,11 @@ type Turn<'a> = model::Turn<'a, CasPaxos>;
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// The last round of the node's own proposer, so that it uses no ballot twice.
+    /// The highest ballot round that this node has used as a proposer. It is persisted so that no ballot is used twice.
     pub round: u32,
     /// The acceptor's promised ballot and accepted state for each register.
     pub registers: BTreeMap<Key, Register>,
-    /// The register in which it accepted something last.
+    /// The key of the register for which a state was most recently accepted.
     pub last: Key,
 }
 
@@ -123,7 +123,7 @@ pub struct Durable {
 pub struct Register {
     /// The highest ballot promised.
     pub promised: Ballot,
-    /// The state accepted last.
+    /// The register state that the acceptor most recently accepted.
     pub accepted: State,
 }
 
@@ -134,11 +134,11 @@ pub enum Write {
     Promised(Key, Ballot),
     /// Records an accepted state and the ballot that was promised along with it.
     Accepted(Key, State, Ballot),
-    /// The proposer will use no round up to this one again.
+    /// Records the proposer's highest round, so that it is never reused.
     Round(u32),
 }
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
@@ -150,7 +150,7 @@ pub struct Config {
 /// A node: a proposer and an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CasPaxos {
-    /// All that the acceptor knows, and the proposer's round.
+    /// The acceptor's state and the proposer's last round.
     disk: Durable,
     proposer: Proposer,
 }
@@ -249,7 +249,7 @@ impl Protocol for CasPaxos {
 
 impl CasPaxos {
     fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
-        // The one place where ballots are noticed: the next round goes above all of them.
+        // Track the ballot of every incoming message, so that the next round is higher than all of them.
         let (key, ballot) = message.about();
         self.proposer.heard(key, ballot);
         let (disk, proposer) = (&mut self.disk, &mut self.proposer);

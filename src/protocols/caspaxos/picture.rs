@@ -1,5 +1,5 @@
-//! The picture of CASPaxos: a ring of cards with the promised and accepted ballots of the first register, and the
-//! comparison that a proposer makes in it.
+//! The CASPaxos diagram: a ring of cards that show the first register's promised and accepted ballots and any
+//! pending compare-and-set.
 
 use super::{ACCEPT, CasPaxos, Config, PREPARE};
 use crate::model::Ballot;

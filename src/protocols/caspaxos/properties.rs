@@ -22,7 +22,7 @@ pub struct ChangeChain {
 /// The number of states that are remembered for each register; older ones are dropped.
 const STATES_MAX: usize = 64;
 
-/// A state that some node has accepted.
+/// A register state that at least one acceptor has accepted, as tracked by the safety check.
 #[derive(Clone, Copy, Debug, Hash)]
 struct State {
     from: Ballot,
@@ -41,13 +41,15 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl ChangeChain {
-    /// `prepare` and `accept` are indices into the protocol's list of phases.
+    /// Creates the check. `prepare_phase` and `accept_phase` are the indices of the two Paxos phases in the
+    /// protocol's list of quorum phases.
     #[must_use]
     pub fn new(prepare: Phase, accept: Phase) -> Self {
         Self { prepare, accept, written: Written::default(), registers: BTreeMap::new() }
     }
 
-    /// A witness that the state of ballot `late` was derived without the one chosen in ballot `chosen`.
+    /// Describes a violation in which the register state proposed in ballot `late` was not derived from the state
+    /// already chosen in ballot `chosen`.
     fn skips(&self, nodes: &dyn Nodes, key: Key, (chosen, late): (Ballot, Ballot)) -> Option<Witness> {
         let states = self.registers.get(&key)?;
         let (first, second) = (states.get(&chosen)?, states.get(&late)?);
@@ -85,7 +87,7 @@ impl ChangeChain {
         Some(Witness { text, args, nodes: one.or(second.accepters), cells: Vec::new(), quorums })
     }
 
-    /// A witness if a state is not the result of applying the client's change to the one before.
+    /// Returns a witness if a state is not the result of applying the client's change to the previous state.
     fn is_odd(&self, step: &Step<'_>, held: &Held) -> Option<Witness> {
         let before = self.registers.get(&held.key).and_then(|states| states.get(&held.from));
         let (by, old) = match before {
@@ -94,7 +96,7 @@ impl ChangeChain {
             // The state before is so old that it was dropped.
             None => return None,
         };
-        // A read keeps the last change, however long ago that was requested. So it is not searched for.
+        // A read preserves the ID of the last change, which may be arbitrarily old, so skip the search for its request.
         let mut requested = step.requested.iter().rev();
         let command = if held.by == by { None } else { requested.find(|command| command.request == held.by) };
         let fits = match command.map(|command: &Command| command.op) {

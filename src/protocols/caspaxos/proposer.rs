@@ -8,10 +8,10 @@ use crate::model::{Ballot, Command, Gathering, Key, NodeId, Op, Outcome, Value};
 use crate::quorum::{Standing, Tally};
 use std::collections::BTreeMap;
 
-/// The most times that a waiting proposer lets newer ballots pass before it tries again.
+/// The maximum number of times that a proposer extends its backoff because it has seen a newer ballot.
 const LET_PASS_MAX: u8 = 2;
 
-/// A proposer. A crash makes it forget all but its round.
+/// The proposer's volatile state. Only its round survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Proposer {
     works: BTreeMap<Key, Work>,
@@ -23,12 +23,12 @@ impl Proposer {
         work.heard = work.heard.max(ballot);
     }
 
-    /// The round of the ballots in use.
+    /// Returns the highest round among the ballots in use.
     pub(super) fn round(&self) -> u32 {
         self.works.values().filter_map(Work::ballot).map(Ballot::round).max().unwrap_or(0)
     }
 
-    /// The node's role and ballot, taken from its busiest register.
+    /// Returns the proposer's role and current ballot for the register whose proposal has advanced furthest.
     pub(super) fn role(&self) -> (Role, Option<Ballot>) {
         self.works.values().map(|work| (work.role(), work.ballot())).max().unwrap_or((Role::Idle, None))
     }
@@ -45,7 +45,8 @@ impl Proposer {
         })
     }
 
-    /// The value that the compare-and-set under way in a register expects, and the state found instead if it differs.
+    /// Returns the value that a register's pending compare-and-set expects, and the actual state if the comparison
+    /// failed.
     pub(super) fn comparison(&self, key: Key) -> Option<(Value, Option<State>)> {
         let work = self.works.get(&key)?;
         let Op::Cas { expect, .. } = work.queue.front()?.op else { return None };
@@ -59,7 +60,7 @@ impl Proposer {
         self.works.values().map(|work| work.queue.len() as u32).sum()
     }
 
-    /// Rounds that came to nothing in a row, in the register where it is worst.
+    /// Returns the highest number of consecutive failed rounds of any register.
     pub(super) fn lost(&self) -> u32 {
         self.works.values().map(|work| u32::from(work.lost)).max().unwrap_or(0)
     }
@@ -78,7 +79,7 @@ impl Proposer {
         self.begin(turn, disk, key);
     }
 
-    /// The next in the queue of a register that nothing is under way in.
+    /// Starts the next queued command of an idle register.
     fn begin(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, key: Key) {
         let work = self.works.entry(key).or_default();
         if work.queue.is_empty() {
@@ -93,11 +94,11 @@ impl Proposer {
         }
     }
 
-    /// Phase 1. The round is on disk before anybody hears of the ballot.
+    /// Starts phase 1. The round is persisted before the ballot is sent.
     fn start_round(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, key: Key) {
         let work = self.works.entry(key).or_default();
-        // Above the ballot too that may ride along with an accept of the highest, unheard of as yet: else that
-        // one is refused here, this one there, and nobody gets on.
+        // Also outbid the ballot that may be piggybacked on the highest ballot's `Accept`, even if it has not been
+        // seen yet. Otherwise, the two proposers could block each other.
         let rides = u32::from(turn.config.set.piggyback && work.heard != Ballot::ZERO);
         let ballot = fresh(turn, disk, work.heard.round().saturating_add(rides));
         work.attempt =
@@ -124,8 +125,8 @@ impl Proposer {
                 return;
             }
         };
-        // §2.2: "it picks the value of the tuple with the highest ballot number". The mistake is to change
-        // what is at hand: the first answer, which is the node's own.
+        // §2.2: "it picks the value of the tuple with the highest ballot number". The flaw uses the first reply
+        // instead, which is the node's own.
         if !turn.config.flaws.takes_first || promises.yes().is_empty() {
             *highest = (*highest).max(accepted);
         }
@@ -139,7 +140,7 @@ impl Proposer {
         }
     }
 
-    /// Phase 2: the first in the queue is applied to the state.
+    /// Starts phase 2 by applying the first queued command to `state` and proposing the result.
     fn propose(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, key: Key, ballot: Ballot, state: State) {
         let work = self.works.entry(key).or_default();
         let Some(command) = work.queue.front().copied() else {
@@ -153,7 +154,7 @@ impl Proposer {
                 work.queue.pop_front();
                 work.sent = None;
                 turn.reply(command.request, Outcome::Unknown);
-                // The promises are there: the next one may as well use them.
+                // The next command can reuse the promises.
                 return self.propose(turn, disk, key, ballot, state);
             }
             Some((sent, Fate::TookEffect)) => {
@@ -174,7 +175,7 @@ impl Proposer {
         } else {
             turn.because(Why::Identity { key, ballot, earlier: state.ballot, value: state.value });
         }
-        // No prepare rides along if another proposer has prepared a higher ballot: it is that proposer's turn.
+        // Do not piggyback a prepare if another proposer has prepared a higher ballot, so that it gets its turn.
         let next = (turn.config.set.piggyback && work.heard <= ballot).then(|| {
             let ballot = fresh(turn, disk, ballot.round());
             Ready { ballot, promises: Tally::new(PREPARE), state: new }
@@ -211,7 +212,7 @@ impl Proposer {
                 }
             }
             Attempt::Idle | Attempt::Waiting | Attempt::Preparing { .. } | Attempt::Proposing { .. } => {
-                // Late, and yet a promise of the next ballot.
+                // A late reply still counts as a promise for the next ballot.
                 promised(&mut work.ready);
                 turn.because(Why::LateAccepted { key, from, ballot });
                 return;
@@ -265,7 +266,7 @@ impl Proposer {
         }
     }
 
-    /// Waits for `timeouts` time-outs.
+    /// Backs off for `timeouts` ticks of the retry timer.
     fn back_off(&mut self, turn: &mut Turn<'_>, key: Key, timeouts: u8) {
         if let Some(work) = self.works.get_mut(&key) {
             work.attempt = Attempt::Waiting;
@@ -274,7 +275,7 @@ impl Proposer {
         self.watch(turn, key, timeouts);
     }
 
-    /// A time-out: whatever has waited long enough goes on.
+    /// Handles the retry timer by resuming every attempt whose wait has ended.
     pub(super) fn on_retry(&mut self, turn: &mut Turn<'_>, disk: &mut Durable) {
         let busy = |(key, work): (&Key, &Work)| (work.attempt != Attempt::Idle).then_some(*key);
         let keys: Vec<Key> = self.works.iter().filter_map(busy).collect();
@@ -289,7 +290,7 @@ impl Proposer {
             work.timeouts = work.timeouts.saturating_sub(1);
             let (seen, passed) = work.passing;
             if work.attempt == Attempt::Waiting && work.heard > seen && passed < LET_PASS_MAX {
-                // Somebody is at work: to interrupt it would cost both.
+                // Another proposer is active, and interrupting it would delay both.
                 work.passing = (work.heard, passed + 1);
                 work.timeouts = work.timeouts.max(1);
             }
@@ -299,14 +300,14 @@ impl Proposer {
             }
             self.go_on(turn, disk, key);
             if let Some(work) = self.works.get_mut(&key) {
-                // The timer was set just now: this time-out counts.
+                // The timer was just restarted, so the current interval counts in full.
                 work.timeouts -= u8::from(others);
             }
         }
     }
 
-    /// An attempt has waited long enough. Where no higher ballot was heard of, a message may be lost, and
-    /// silent acceptors are asked again: a new ballot would throw away the others' answers.
+    /// Retries an attempt that has timed out. If no higher ballot has been seen, a message may have been lost, so
+    /// the request is resent to the silent acceptors. A new ballot would discard the replies received so far.
     fn go_on(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, key: Key) {
         let work = self.works.entry(key).or_default();
         let Some(ballot) = work.ballot() else {
@@ -331,8 +332,8 @@ impl Proposer {
         }
     }
 
-    /// Lets `timeouts` time-outs go by for an attempt. The timer is set unless it already runs for another register; in
-    /// that case, the running time-out does not count.
+    /// Schedules a retry after `timeouts` ticks of the retry timer. If the timer is already running for another
+    /// register, its current interval does not count.
     fn watch(&mut self, turn: &mut Turn<'_>, key: Key, timeouts: u8) {
         let others = self.works.iter().any(|(other, work)| *other != key && work.attempt != Attempt::Idle);
         if let Some(work) = self.works.get_mut(&key) {
@@ -343,7 +344,7 @@ impl Proposer {
         }
     }
 
-    /// Stops the timer where nothing is under way.
+    /// Cancels the retry timer if all registers are idle.
     fn rest(&self, turn: &mut Turn<'_>) {
         if self.works.values().all(|work| work.attempt == Attempt::Idle) {
             turn.cancel_timer(Timer::Retry);
@@ -351,7 +352,7 @@ impl Proposer {
     }
 }
 
-/// A ballot above a round, and above all that this proposer has used; on disk at once.
+/// Returns a ballot whose round exceeds `above` and every round that this proposer has used, and persists that round.
 fn fresh(turn: &mut Turn<'_>, disk: &mut Durable, above: u32) -> Ballot {
     let round = disk.round.max(above).saturating_add(1);
     turn.persist(disk, Write::Round(round));

@@ -1,4 +1,4 @@
-//! The rounds of CASPaxos, and the words for them in a sequence diagram.
+//! CASPaxos's rounds and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
 use crate::model::rounds::{Needs, RoundKind, RoundTable};

@@ -1,4 +1,4 @@
-//! Why a node acts: every rule, and where the papers have it.
+//! The rules that explain a node's actions, each with a citation of its source.
 
 use crate::model::declare::reasons;
 use crate::model::{Ballot, Key, NodeId, Value};

@@ -1,37 +1,37 @@
-//! A proposer's work on one register, and the application of a change function to a state.
+//! The proposer's state for one register, and how a command changes the register.
 
 use super::{Accept, Message, Prepare, Role, State};
 use crate::model::{Ballot, Command, Key, NodeSet, Op, Outcome};
 use crate::quorum::Tally;
 use std::collections::VecDeque;
 
-/// The most doublings of the back-off: clients wait, and proposers often lose repeatedly if all nodes must accept.
+/// The maximum number of times that the backoff doubles. It is low because clients are waiting, and proposers often
+/// lose repeatedly if all nodes must accept.
 const DOUBLINGS_MAX: u8 = 3;
 
-/// The most doublings of the number of allowed repeats.
+/// The maximum number of times that a proposer doubles its limit on resending a request within one ballot.
 const SLOW_MAX: u8 = 3;
 /// The number of times that silent acceptors are asked again in the same ballot before a higher one is tried.
 const REPEATS_MAX: u8 = 2;
 
-/// A proposer's work on one register.
+/// The proposer's state for one register.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Work {
-    /// The waiting commands, in order; the first is under way unless the attempt is idle.
+    /// The client commands for this register in arrival order. The first is in progress unless the proposer is idle.
     pub(super) queue: VecDeque<Command>,
     pub(super) attempt: Attempt,
-    /// The first ballot in which the first command's change was sent to be accepted, if it was.
+    /// The ballot in which the first queued command's change was first proposed, if any.
     pub(super) sent: Option<Ballot>,
-    /// The highest ballot heard of.
     pub(super) heard: Ballot,
-    /// The highest ballot heard of when it began to wait, and how often it has let newer ones pass since.
+    /// The highest ballot seen when the backoff began or was last extended, and the number of extensions.
     pub(super) passing: (Ballot, u8),
-    /// Rounds that came to nothing, in a row.
+    /// The number of consecutive failed rounds.
     pub(super) lost: u8,
-    /// The number of time-outs left before the proposer acts on the attempt.
+    /// The number of retry timer ticks until the attempt is retried.
     pub(super) timeouts: u8,
     /// The number of times that silent acceptors were asked again in this phase of the attempt.
     pub(super) repeats: u8,
-    /// The number of times that the repeats ran out although no acceptor had refused; each doubles their limit.
+    /// How often the resend limit was reached without any rejection. The limit doubles each time.
     pub(super) slow: u8,
     pub(super) ready: Option<Ready>,
 }
@@ -42,46 +42,48 @@ pub(super) enum Attempt {
     Idle,
     /// Backs off before the next round.
     Waiting,
-    /// Phase 1.
+    /// Paxos phase 1, in which the proposer collects promises.
     Preparing {
         ballot: Ballot,
         promises: Tally,
         /// The state of the highest ballot reported by the acceptors that promised.
         highest: State,
     },
-    /// Phase 2.
+    /// Paxos phase 2, in which the proposer waits for a quorum to accept the new state.
     Proposing {
         state: State,
-        /// The client's answer once a quorum has accepted.
+        /// The reply to send to the client once a quorum has accepted.
         outcome: Outcome,
-        /// The queue's length when the state was sent: reads among these that directly follow are answered from it.
+        /// The queue's length when the state was proposed. Reads that were already queued directly behind the
+        /// command are answered from that state.
         asked: u32,
         accepts: Tally,
         next: Option<Ready>,
     },
 }
 
-/// A ballot whose prepare rode along with an accept (§2.2.1).
+/// A ballot whose prepare was piggybacked on an `Accept` (§2.2.1).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Ready {
     pub(super) ballot: Ballot,
     pub(super) promises: Tally,
-    /// The state that was accepted then: the highest among the acceptors that promise.
+    /// The register state in the `Accept` message that carried this prepare. It is the newest state of every
+    /// acceptor that promises this ballot.
     pub(super) state: State,
 }
 
-/// The fate of a change that was sent earlier in a ballot that was lost.
+/// The outcome of a change that was proposed in an earlier ballot that failed.
 pub(super) enum Fate {
     /// The latest state includes the change.
     TookEffect,
-    /// It is no ancestor of the state, and never will be of another made from that.
+    /// The change is not an ancestor of the latest state, so no state derived from that one will include it.
     HadNoEffect,
-    /// Nobody can tell.
+    /// The latest state does not reveal whether the change took effect.
     Unknown,
 }
 
 impl Work {
-    /// The fate, judging by a state, of a change that `command` asked for and that was first sent in `sent`.
+    /// Determines from `state` whether `command`, first proposed in ballot `sent`, took effect.
     pub(super) fn fate(state: &State, command: &Command, sent: Ballot) -> Fate {
         if state.by == command.request || state.before == command.request {
             Fate::TookEffect
@@ -100,8 +102,8 @@ impl Work {
         }
     }
 
-    /// The message of the phase that the attempt is in, and the acceptors that have not answered it; `None` if asking
-    /// again is in vain, as a ballot above the attempt's own was heard of.
+    /// Returns the current phase's request and the acceptors that have not replied. Returns `None` if there is no
+    /// request, or if resending is pointless because a higher ballot has been seen.
     pub(super) fn unanswered(&self, key: Key, acceptors: NodeSet) -> Option<(Message, NodeSet)> {
         let (message, tally): (Message, _) = match &self.attempt {
             Attempt::Idle | Attempt::Waiting => return None,
@@ -117,8 +119,8 @@ impl Work {
         (self.heard <= own).then(|| (message, acceptors.minus(tally.yes()).minus(tally.no())))
     }
 
-    /// Whether silent acceptors are asked once more in the same ballot. `told`: whether acceptors report refusals.
-    /// Silence is slowness then, of links or disks, and a higher ballot would not be faster.
+    /// Returns whether another resend is allowed in this ballot, and counts it. With `nacks_enabled`, silence
+    /// indicates slow links or disks, which a higher ballot would not fix, so reaching the limit raises it.
     pub(super) fn repeats(&mut self, told: bool) -> bool {
         let repeats = self.repeats < REPEATS_MAX << self.slow;
         if repeats {
@@ -139,7 +141,7 @@ impl Work {
     }
 }
 
-/// The state that a change function makes from `state`, and the client's answer.
+/// Applies a command to `state`, and returns the new state and the reply for the client.
 pub(super) fn applied(command: &Command, state: &State, ballot: Ballot) -> (State, Outcome) {
     let same = State { ballot, from: state.ballot, before: state.by, ..*state };
     let set = |value| State { by: command.request, value: Some(value), ..same };
@@ -152,9 +154,9 @@ pub(super) fn applied(command: &Command, state: &State, ballot: Ballot) -> (Stat
     }
 }
 
-/// The number of time-outs that a proposer waits after losing its ballot: any number below a bound that doubles with
-/// every round lost in a row, so that one of the competing proposers gets far enough ahead. The ballot is the die, as
-/// no two proposers have the same.
+/// Returns the number of retry timer ticks to wait after a failed ballot. The result is pseudo-random, with a bound
+/// that doubles after each consecutive failure, so that one competing proposer gets far enough ahead. The ballot is
+/// the seed, because it is unique to the proposer.
 pub(super) fn stand_back(ballot: Ballot, lost: u8) -> u8 {
     let die = u64::from(ballot.bits()).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 56;
     (die & ((1 << lost.min(DOUBLINGS_MAX)) - 1)) as u8

@@ -6,23 +6,22 @@ use crate::sim::{Clock, FaultType, Intervention, Plan};
 /// An assumption of a protocol.
 #[derive(Clone, Copy, Debug)]
 pub enum Assumption {
-    /// The network does not fall apart.
+    /// The network is never partitioned.
     Whole,
     /// No message is lost.
     Heard,
-    /// No message is late, and no node pauses: awaited messages come before the settings make nodes
-    /// stop waiting.
+    /// No message is late and no node pauses, so every expected message arrives before the configured timeout.
     InTime(fn(&Settings) -> Wait),
     /// Crashed nodes never restart.
     CrashStop,
-    /// Every timer runs out in its time.
+    /// Every timer fires on time.
     Timers,
-    /// Two nodes never take over at about the same time.
+    /// Two nodes never take over from a failed leader at about the same time.
     Apart,
 }
 
 impl Assumption {
-    /// The assumption in words, as an item of a list.
+    /// Returns a short description of the assumption, phrased as a list item.
     #[must_use]
     pub const fn text(self) -> Text {
         match self {
@@ -35,13 +34,14 @@ impl Assumption {
         }
     }
 
-    /// The condition of this run that breaks the assumption, as an item of a list; `None` if it holds.
+    /// Describes how this run violates the assumption, phrased as a list item, or returns `None` if the assumption
+    /// holds.
     #[must_use]
     pub fn broken_by(self, plan: &Plan, settings: &Settings) -> Option<Text> {
         let fault = plan.fault_specs().iter().find_map(|fault| match (self, &fault.kind) {
             (Self::Whole, FaultType::Partition { .. }) => Some(text!("the network is partitioned")),
             (Self::Whole, FaultType::Cut { .. }) => Some(text!("links are cut")),
-            // Links that keep the order send again what is lost, which takes time.
+            // FIFO links retransmit lost messages, so loss causes delay instead.
             (Self::Heard, FaultType::Loss { .. }) if !plan.network.fifo => Some(LOST),
             (Self::InTime(_), FaultType::Loss { .. }) if plan.network.fifo => Some(SLOW),
             (Self::InTime(_), FaultType::Slow { .. }) => Some(SLOW),
@@ -49,7 +49,7 @@ impl Assumption {
             (Self::InTime(_), FaultType::DiskStall { .. }) => Some(text!("a disk stalls")),
             (Self::InTime(_), FaultType::Jump { .. }) => Some(text!("a clock jumps")),
             (Self::CrashStop, FaultType::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
-            // A silent node is replaced, and several nodes wait to take over; so does a node that comes back.
+            // Several nodes may compete to replace a silent node, including that node itself if it recovers.
             (Self::Apart, kind)
                 if kind.node().is_some() && (plan.rule.nodes() > 2 || fault.until.is_some()) =>
             {
@@ -90,26 +90,27 @@ impl Assumption {
     }
 }
 
-/// A wait of the nodes: its time limit, and the steps that must fit into it.
+/// A protocol's timeout, and the message delays and disk writes that must fit within it to avoid a false failure
+/// detection.
 #[derive(Clone, Copy, Debug)]
 pub struct Wait {
-    /// The time after which nodes stop waiting, by their own clocks.
+    /// The timeout, measured by the waiting node's clock.
     pub patience: Span,
     /// The longest time until the awaited message is sent, by the sender's clock.
     pub pause: Span,
-    /// The number of messages that must then follow one another.
+    /// The number of one-way message delays that must fit within the timeout.
     pub messages: u64,
-    /// The number of disk writes on the way.
+    /// The number of sequential disk writes before the awaited message arrives.
     pub writes: u64,
-    /// The number of further messages that must arrive before giving up does harm.
+    /// The number of additional message delays before a premature timeout causes harm.
     pub grace: u64,
 }
 
 impl Wait {
-    /// The reason why nodes may wait in vain although nothing fails.
+    /// Returns the reason why the timeout may expire even though nothing has failed, if there is one.
     fn in_vain(self, plan: &Plan) -> Option<Text> {
         let Self { patience, pause, messages, writes, grace } = self;
-        // The copy of a message sets out when the message has arrived.
+        // A duplicate is sent when the original message arrives.
         let copies = if plan.network.duplicate_ppm > 0 { 2 } else { 1 };
         let (least, most) = plan.delay_bounds();
         let way = copies * messages * most.0 + writes * plan.disk.bounds().1.0;

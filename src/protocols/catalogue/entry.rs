@@ -1,10 +1,10 @@
-//! A protocol in the list of all, and the details behind it.
+//! Catalogue entries, and the lazy loading of their details.
 //!
-//! Problem: the details of all protocols are most of what the page would load, and a first visit needs
-//! those of one. Idea: the list holds names. Built with the feature `parts`, only the first protocol has its
-//! details from the start, without its scenarios; everything else lies in parts of the page that are
-//! fetched later. There [`Separate::fill`] hands in one protocol, and [`fill`] all of them. Everywhere else all is there, and
-//! these functions change nothing.
+//! The protocols' details make up most of the page's code, but a first visit needs only one protocol. With the
+//! `parts` feature, the catalogue therefore starts with only the names and the first protocol's details, without
+//! its scenarios. The rest is in lazily loaded wasm parts, which call [`Separate::fill`] to register one protocol
+//! or [`fill`] to register all of them. Without the feature, everything is available from the start and these
+//! functions have no effect.
 
 use super::{Details, ENTRIES, Explore, Listed};
 use crate::check::Monitor;
@@ -17,19 +17,19 @@ use crate::sim::{Cluster, Plan};
 use std::ops::Deref;
 use std::sync::OnceLock;
 
-/// A protocol in the list of all: its names, and behind them its [`Details`].
+/// A protocol in the catalogue. It holds the protocol's names and dereferences to its [`Details`].
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// Its name in scenario files.
+    /// The protocol's ID in scenario files.
     pub id: &'static str,
-    /// Its name for people.
+    /// The protocol's display name.
     pub name: Text,
     there: Option<Runnable>,
     fetched: OnceLock<Runnable>,
     pub(super) guest: Option<Guest>,
 }
 
-/// The details of a protocol, and the code that is compiled for its type.
+/// A protocol's catalogue details, with type-erased functions that lay out its diagram and start its simulation.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Runnable {
     pub(super) details: &'static Details,
@@ -49,7 +49,7 @@ impl Runnable {
     }
 }
 
-/// The additions to the entry of a protocol from another crate.
+/// The extra data in the entry of a protocol from another crate.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Guest {
     path: Option<&'static str>,
@@ -57,7 +57,8 @@ pub(super) struct Guest {
 }
 
 impl Entry {
-    /// An entry that has its details from the start, or gets them later.
+    /// Creates a protocol's catalogue entry. Unless `is_preloaded` is set, it holds only the names until the
+    /// protocol's code is loaded.
     pub(super) const fn new(protocol: Runnable, is_there: bool) -> Self {
         Self {
             id: protocol.details.spec.id,
@@ -68,7 +69,8 @@ impl Entry {
         }
     }
 
-    /// The entry of a protocol from another crate, for [`register`]. `path` names its type in Rust.
+    /// Creates the entry for a protocol from another crate, to pass to [`register`]. `path` is the Rust path of its
+    /// type.
     #[must_use]
     pub fn guest<P: Listed>(path: &'static str) -> Self {
         Self {
@@ -77,7 +79,8 @@ impl Entry {
         }
     }
 
-    /// The entry of a protocol whose details are made at run time, such as a script. It is in no list, and never freed.
+    /// Creates an entry for a protocol whose details are built at run time, such as a script. The entry is leaked
+    /// and is not added to the catalogue.
     #[must_use]
     pub fn unlisted<P: Listed>(details: Details) -> &'static Self {
         let protocol = Runnable { details: Box::leak(Box::new(details)), ..Runnable::of::<P>() };
@@ -85,8 +88,8 @@ impl Entry {
         Box::leak(Box::new(Self { guest, ..Self::new(protocol, true) }))
     }
 
-    /// The entry of a system that is only known from a recording. It is in no list and has no code, so it must not
-    /// be opened or explored.
+    /// Creates an entry for a system that is only known from a recording. The entry is not in the catalogue and has
+    /// no implementation, so it must not be simulated or explored.
     #[must_use]
     pub fn recorded(spec: &'static Spec, model: Model) -> &'static Self {
         let system = Runnable {
@@ -98,27 +101,28 @@ impl Entry {
         Box::leak(Box::new(Self::new(system, true)))
     }
 
-    /// The path of its type in Rust, if it comes from another crate.
+    /// Returns the Rust path of the protocol's type, if it comes from another crate.
     pub fn guest_path(&self) -> Option<&'static str> {
         self.guest?.path
     }
 
-    /// Its details, if they are there.
+    /// Returns the protocol's details, or `None` if they have not been loaded yet.
     pub fn details(&self) -> Option<&'static Details> {
         self.loaded().map(|protocol| protocol.details)
     }
 
-    /// The rule of each group, if the cluster consists of groups that decide separately; otherwise empty.
+    /// Returns the quorum rule of each group if the cluster consists of groups that decide separately, and an empty
+    /// list otherwise.
     pub fn groups(&self, setup: &Setup<'_>) -> Vec<Rule> {
         (self.runnable().groups)(setup)
     }
 
-    /// The layout that the protocol declares for its picture.
+    /// Returns the layout of the protocol's diagram.
     pub fn layout(&self, setup: &Setup<'_>) -> Layout {
         (self.runnable().layout)(setup)
     }
 
-    /// Whether its code and all its scenarios are there.
+    /// Returns whether the protocol's code and all its scenarios have been loaded.
     #[doc(hidden)]
     pub fn is_complete(&self) -> bool {
         !cfg!(feature = "parts") || self.guest.is_some() || self.fetched.get().is_some()
@@ -133,7 +137,7 @@ impl Entry {
     }
 }
 
-/// The type of [`PROTOCOLS`]: a slice that is fixed when it is first read.
+/// The list of all protocols, which is frozen when it is first read. This is the type of [`PROTOCOLS`].
 #[derive(Debug)]
 pub struct Protocols(OnceLock<&'static [Entry]>);
 
@@ -159,8 +163,8 @@ impl<'a> IntoIterator for &'a Protocols {
     }
 }
 
-/// Puts protocols of other crates at the head of [`PROTOCOLS`]. Returns whether the list has them now: it cannot
-/// change once it has been read or added to.
+/// Adds protocols from other crates to the front of [`PROTOCOLS`], and returns whether the list now contains them.
+/// The list is frozen after the first read or registration.
 #[must_use]
 pub fn register(guests: &[Entry]) -> bool {
     let all = LIST.0.get_or_init(|| [guests, &ENTRIES].concat().leak());
@@ -181,9 +185,9 @@ impl Deref for Entry {
     }
 }
 
-/// The checks that the first picture of the page does without.
+/// The checks that are loaded lazily, because the page's first frame does not need them.
 pub(super) struct Checks {
-    /// The check of the answers to clients takes as much code as a protocol and its simulator.
+    /// Adds the linearizability check, whose code is as large as a protocol and its simulator.
     pub(super) with_clients: fn(Monitor, Model) -> Monitor,
     pub(super) with_liars: fn(Monitor, NodeSet) -> Monitor,
 }
@@ -195,7 +199,7 @@ impl Functions for Checks {
 
 pub(super) static CHECKS: Late<Checks> = Late::empty();
 
-/// Hands in the details of every protocol, and the late checks.
+/// Registers the details of every protocol and the lazily loaded checks.
 pub fn fill() {
     fill_checks();
     crate::check::linear::fill();
@@ -204,7 +208,7 @@ pub fn fill() {
     }
 }
 
-/// Hands in the late checks and state machines that runs of the built-in protocols need.
+/// Registers the lazily loaded checks and state machines that the built-in protocols need.
 #[doc(hidden)]
 pub fn fill_checks() {
     CHECKS.fill();
@@ -217,7 +221,7 @@ pub fn fill_checks() {
 pub struct Separate(pub(super) Runnable);
 
 impl Separate {
-    /// Hands the protocol in. Its runs also need [`fill_checks`].
+    /// Registers the protocol in the catalogue. Running it also requires [`fill_checks`].
     pub fn fill(&self) {
         if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == self.0.details.spec.id) {
             entry.fetched.get_or_init(|| self.0);
@@ -225,8 +229,8 @@ impl Separate {
     }
 }
 
-/// Writes the list of the built-in protocols from the types of their nodes. Code that the first download does not
-/// need goes into separate lists.
+/// Generates the list of built-in protocols from their node types. Code that the initial download does not need
+/// goes into separate lists.
 macro_rules! entries {
     ($first:ident::$first_type:ident, $($folder:ident::$type:ident,)*) => {
         use entry::Runnable;
@@ -249,7 +253,7 @@ macro_rules! entries {
             $(Entry::new(Runnable::of::<$crate::$folder::$type>(), !cfg!(feature = "parts"))),*
         ];
 
-        /// Each built-in protocol on its own, so that a part of the page can name one without the others.
+        /// One static per built-in protocol, so that a wasm part can link one protocol without the others.
         #[doc(hidden)]
         #[expect(non_upper_case_globals, reason = "they are named after the types of the nodes")]
         pub mod separate {
@@ -271,7 +275,7 @@ macro_rules! entries {
         #[cfg(test)]
         $crate::disk_tests::storms!($first::$first_type, $($folder::$type),*);
 
-        /// The explorer's system for each entry.
+        /// The constructor of the model checker's system for each entry.
         static EXPLORE: &[Explore] = &[
             Bounded::new::<$crate::$first::$first_type>,
             $(Bounded::new::<$crate::$folder::$type>),*

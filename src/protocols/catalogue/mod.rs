@@ -1,5 +1,5 @@
-//! Every protocol: the only way in. Menus and tests iterate over this list, and nothing
-//! else in the page or the tests names a protocol.
+//! The catalogue, through which other code looks up protocols. Menus and tests iterate over it instead of naming
+//! individual protocols.
 
 crate::model::translations!(crate::catalogue);
 
@@ -34,77 +34,79 @@ use crate::quorum::Rule;
 use crate::sim::{Asks, Cluster, FaultType, Observer, Plan, Timeline};
 use std::sync::Arc;
 
-/// A protocol that can stand in the catalogue.
+/// A protocol that can be listed in the catalogue.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` does not declare its guarantees",
     note = "begin with `impl Listed for {Self} {{ const DETAILS: Details = Details::of::<Self>(); }}`"
 )]
 pub trait Listed: Protocol {
-    /// Its properties and scenarios.
+    /// The protocol's properties and scenarios.
     const DETAILS: Details;
 }
 
-/// The description of a protocol: its tables, properties and scenarios.
+/// A protocol's specification, properties and scenarios.
 #[derive(Debug)]
 pub struct Details {
-    /// Its description.
+    /// The protocol's static description, such as its phases, roles and settings.
     pub spec: &'static Spec,
-    /// Its uses and costs.
+    /// A summary of the protocol's uses and costs.
     pub about: About,
-    /// Makes the safety properties for a run.
+    /// Creates the safety properties for a run.
     pub properties: fn() -> Vec<Box<dyn Property>>,
-    /// Makes the liveness properties for a run, and the points that it may reach.
+    /// Creates the liveness and reachability properties for a run.
     pub goals: fn(&Setup<'_>) -> Goals,
-    /// Figures that theory predicts for a run, with those that the run has reached; `None` if there is
-    /// nothing to compare.
+    /// Computes a run's predicted and measured metrics. `None` if theory makes no predictions.
     pub figures: Option<Figures>,
-    /// The object that the cluster appears to be to its clients, if answers must be linearizable.
+    /// The sequential model against which client replies are checked, if they must be linearizable.
     pub model: Option<Model>,
-    /// The properties that are checked but not promised. A violation is a lesson, not a defect.
+    /// The properties that are checked but not guaranteed. A violation shows a known limitation rather than a bug.
     pub unpromised: &'static [Unpromised],
-    /// Why a run does not promise a property, if that depends on its settings or on its kinds of fault.
+    /// Explains why a property is not guaranteed in a run, if that depends on the run's settings or faults.
     pub conditions: Option<Conditions>,
-    /// Why a set-up cannot work as it is written, and what is made of it.
+    /// Returns a warning if the given weights and settings cannot work as written, which says how the protocol
+    /// interprets them instead.
     #[doc(hidden)]
     pub objection: Option<fn(&Setup<'_>) -> Option<Witness>>,
-    /// The ids of the settings that a single write can have for itself.
+    /// The IDs of the settings that an individual write can override.
     #[doc(hidden)]
     pub per_write: &'static [&'static str],
-    /// The time in which it notices a failure and gets over it, if it promotes replicas. A search makes faults that long.
+    /// The time needed to detect a failure and recover, for protocols that promote replicas. The counterexample
+    /// search uses it to choose fault durations.
     #[doc(hidden)]
     pub failover: Option<fn(&Settings) -> Span>,
-    /// Extends the deadlines of a run up to some time by what its nodes may wait for their clocks.
+    /// Extends the liveness deadlines by the time that nodes may spend waiting for their clocks, in a run with the
+    /// given end time.
     #[doc(hidden)]
     pub clock_waits: Option<fn(&mut Goals, &Plan, &Settings, Time)>,
-    /// Whether its nodes have an agent, which can pause alone.
+    /// Whether each node runs a failover agent, such as Patroni, that can be paused independently of its database.
     #[doc(hidden)]
     pub has_agent: bool,
-    /// Whether it is made for links that keep the order, and break when a node crashes.
+    /// Whether the protocol assumes FIFO connections that break when a node crashes.
     pub fifo: bool,
-    /// Whether its nodes can start with a log: see [`Durable::WITH_LOG`].
+    /// Whether nodes can start with an initial log. See [`Durable::WITH_LOG`].
     pub takes_logs: bool,
-    /// What its starting state consists of, if it can have more than logs.
+    /// The kind of starting state, if the protocol supports more than initial logs.
     #[doc(hidden)]
     pub state: Option<StateKind>,
-    /// Whether its nodes can be arbiters, have priorities, or lead first.
+    /// Whether the protocol supports arbiters, election priorities and an initial leader.
     pub heeds: Heeds,
-    /// The words under which people look for it besides its name, in any language: systems that use it, and its topics.
+    /// Extra search keywords in any language, such as related topics and systems that use the protocol.
     pub keywords: &'static str,
-    /// The id of the setting that decides its runs, if votes alone do not.
+    /// The ID of the setting that most affects the outcome of a run, if votes alone do not determine it.
     pub deciding: Option<&'static str>,
-    /// The ids of further settings that stand beside that one.
+    /// The IDs of other settings that are shown next to the `deciding` setting.
     #[doc(hidden)]
     pub also_deciding: &'static [&'static str],
-    /// The cluster with which its sandbox begins.
+    /// The default node weights and settings of the protocol's sandbox, a live cluster for free experiments.
     #[doc(hidden)]
     pub sandbox: Sandbox,
-    /// Its scenarios: name and document. The first is the default.
+    /// The built-in scenarios, as pairs of a name and a JSON document. The first is the default.
     pub scenarios: &'static [(&'static str, &'static str)],
 }
 
 impl Details {
-    /// The details of a protocol without properties and scenarios. A protocol names the fields that it needs, and
-    /// ends with `..Details::of::<Self>()`.
+    /// Returns default details with no properties or scenarios. Set the fields that you need, and end with
+    /// `..Details::of::<Self>()`.
     #[must_use]
     pub const fn of<P: Protocol>() -> Self {
         Self {
@@ -153,42 +155,43 @@ impl Details {
 /// A summary of a protocol for comparisons, one sentence per field.
 #[derive(Clone, Copy, Debug)]
 pub struct About {
-    /// The problem that it solves.
+    /// The problem that the protocol solves.
     pub problem: Text,
-    /// Its columns in the table of all problems.
+    /// The problems that the protocol solves, which are columns in the comparison table.
     pub solves: &'static [Problem],
-    /// Its guarantees.
+    /// The protocol's guarantees.
     pub guarantees: Text,
-    /// Its cost if nothing fails: delays and messages.
+    /// The number of message delays and messages when nothing fails.
     pub cost: Text,
-    /// The failures that it tolerates.
+    /// The failures that the protocol tolerates.
     pub tolerates: Text,
-    /// Common mistakes about it, corrected.
+    /// Corrections of common misconceptions about the protocol.
     pub misreadings: &'static [Text],
 }
 
-/// A property that people expect and that a protocol does not promise.
+/// A property that users may expect but that the protocol does not guarantee.
 #[derive(Clone, Copy, Debug)]
 pub struct Unpromised {
-    /// The name of one of [`Details::properties`], or of linearizability.
+    /// The ID of the property that is not guaranteed: one of [`Details::properties`], or linearizability.
     pub property: &'static str,
-    /// Why it does not, in a sentence.
+    /// A sentence that explains why the property is not guaranteed.
     pub why: Text,
     /// The assumptions under which the property would hold; empty if it can fail even then.
     pub assumes: &'static [Assumption],
 }
 
-/// Names the setting or fault by which a run does not promise the property with an id, if there is one.
+/// Given a property ID, describes the setting or fault that voids its guarantee in a run, if there is one.
 pub type Conditions = fn(&str, &Plan, &Settings) -> Option<Text>;
 
-/// Computes the figures of a run at the moment on show.
+/// Computes a run's predicted and measured metrics at the displayed time.
 pub type Figures = fn(&Setup<'_>, &dyn Cluster) -> Vec<Figure>;
 
-/// Makes a protocol a system to explore: its rule, settings, properties, what clients take it for, and
-/// budgets.
+/// Builds the system that the model checker explores from a quorum rule, settings, properties, a linearizability
+/// model and bounds.
 type Explore = fn(&Rule, &Settings, Vec<Box<dyn Property>>, Option<Model>, Bounds) -> Bounded;
 
-/// The scenarios of a protocol: the first part of their names, the folder beside the source, and a name each.
+/// Embeds a protocol's scenario files, given a name prefix, a folder relative to the source file and the scenario
+/// names.
 #[macro_export]
 macro_rules! scenarios {
     ($family:literal in $folder:literal: $($name:literal),* $(,)?) => {
@@ -233,8 +236,8 @@ entry::entries! {
 }
 
 impl Entry {
-    /// The object that clients see in a run up to `end`. A history does not show when a lease ends, so locks get
-    /// the stricter model only if no lease can end by then.
+    /// Returns the linearizability model for a run that ends at `end`. A history does not show when a lease
+    /// expires, so locks get the stricter model only if no lease can expire by then.
     #[must_use]
     pub fn model_in(&self, settings: &Settings, plan: &Plan, end: Time) -> Option<Model> {
         // The history lacks the writes of values that were accepted before the run.
@@ -244,7 +247,7 @@ impl Entry {
         self.model_where(settings, lasts(MachineSetup::of(settings).lease, plan, end))
     }
 
-    /// The same, given whether all leases last until the end.
+    /// Returns the linearizability model, given whether all leases outlast the run.
     fn model_where(&self, settings: &Settings, leases_last: bool) -> Option<Model> {
         let model = self.model?;
         Some(match MachineKind::of(settings) {
@@ -255,7 +258,7 @@ impl Entry {
         })
     }
 
-    /// The reason why a property is not promised; `None` if it is promised.
+    /// Returns why a property is not guaranteed, or `None` if it is guaranteed.
     #[must_use]
     pub fn unpromised(&self, property: &str) -> Option<&'static Unpromised> {
         self.unpromised.iter().find(|known| known.property == property)
@@ -267,8 +270,9 @@ impl Entry {
         self.conditions?(property, plan, settings)
     }
 
-    /// Whether the protocol promises a property in this run: always, or because its assumptions hold here. Nothing is
-    /// promised with more liars than it [tolerates](Self::tolerates).
+    /// Returns whether the protocol guarantees a property in this run, either unconditionally or because its
+    /// assumptions hold. Nothing is guaranteed with more Byzantine nodes than the protocol
+    /// [tolerates](Self::tolerates).
     #[must_use]
     pub fn promises(&self, property: &str, plan: &Plan, settings: &Settings) -> bool {
         self.tolerates(plan)
@@ -279,7 +283,8 @@ impl Entry {
             })
     }
 
-    /// Whether the liars of a run are within the protocol's bound, under all its rules.
+    /// Returns whether the run's Byzantine nodes are within the protocol's fault bound under every quorum rule of
+    /// the run.
     #[must_use]
     pub fn tolerates(&self, plan: &Plan) -> bool {
         plan.changes
@@ -289,7 +294,7 @@ impl Entry {
             .all(|rule| self.spec.tolerates(rule))
     }
 
-    /// Every property of the protocol, of every kind, in the order in which a run's standings list them.
+    /// Returns the kind and description of each of the protocol's properties, in the order in which a run reports them.
     #[must_use]
     pub fn words(&self) -> Vec<(PropertyKind, &'static PropertyWord)> {
         let settings = Settings::defaults(self.spec.settings);
@@ -303,7 +308,7 @@ impl Entry {
     }
 }
 
-/// Whether no clock of a run gets as far as a lease lasts.
+/// Returns whether a lease outlasts the whole run on every node's clock.
 fn lasts(lease: Span, plan: &Plan, end: Time) -> bool {
     if plan.fault_specs().iter().any(|fault| matches!(fault.kind, FaultType::Jump { .. })) {
         return false;
@@ -312,20 +317,19 @@ fn lasts(lease: Span, plan: &Plan, end: Time) -> bool {
     u128::from(end.0) * (1_000_000 + u128::from(fastest.unsigned_abs())) < u128::from(lease.0) * 1_000_000
 }
 
-/// The protocol of a name in scenario files.
+/// Looks up a protocol by the ID used in scenario files.
 #[must_use]
 pub fn find(id: &str) -> Option<&'static Entry> {
     PROTOCOLS.iter().find(|entry| entry.id == id)
 }
 
-/// Starts a run of a protocol, watched by its properties.
+/// Starts a simulation of a protocol and monitors its properties.
 #[must_use]
 pub fn open(entry: &'static Entry, plan: Plan, settings: &Settings, end: Time) -> Box<dyn Cluster> {
     (entry.runnable().start)(entry, plan, settings, end)
 }
 
-/// A protocol under a bounded environment, watched by its properties: what an
-/// [`Explorer`](crate::explore::Explorer) takes.
+/// Builds a bounded system from a protocol and its properties, as input for an [`Explorer`](crate::explore::Explorer).
 #[must_use]
 pub fn bounded(entry: &'static Entry, rule: &Rule, settings: &Settings, bounds: Bounds) -> Bounded {
     let place = ENTRIES.iter().position(|known| known == entry).unwrap_or_default();
@@ -372,11 +376,11 @@ fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, en
     Box::new(Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer).with_asks(asks))
 }
 
-/// The longest of a protocol's time-outs that may run out before another node can have answered.
+/// Returns the longest of a protocol's timeouts that can expire before a round trip completes.
 fn hasty(spec: &Spec, settings: &Settings, plan: &Plan) -> Option<Hasty> {
     let answer = plan.round_trip();
     let timeouts = spec.settings.iter().filter_map(|setting| match settings.get(setting.id)? {
-        // Nobody waits for an answer while it works.
+        // The work duration is not a timeout for a reply.
         SettingValue::Range(_) if setting.id == locking::WORK.id => None,
         SettingValue::Range(range) => Some(Hasty { name: setting.name, after: range.least, answer }),
         SettingValue::Span(_)
@@ -396,10 +400,11 @@ fn groups<P: Protocol>(setup: &Setup<'_>) -> Vec<Rule> {
     rules
 }
 
-/// The configuration after each planned change.
+/// The protocol's configuration after each scheduled change of weights or quorum thresholds.
 type Later<P> = Arc<[Arc<<P as Protocol>::Config>]>;
 
-/// The configuration of a run, and what each planned change makes of it where it is made by hand.
+/// Returns the protocol's initial configuration, and its configuration after each scheduled change of the quorum
+/// rule, as if an operator had applied the change to all nodes at once.
 fn configs<P: Protocol>(setup: &Setup<'_>, plan: &Plan) -> (P::Config, Later<P>) {
     let changes: Vec<Rule> = plan.changes.iter().map(|change| change.rule.with_twins(&[])).collect();
     let config = |setup: &Setup<'_>| {

@@ -1,31 +1,31 @@
-//! The problems that protocols solve, at a glance.
+//! The categories of problem that protocols solve.
 
 use crate::model::Text;
 
 /// A problem that protocols solve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// All agree on one value, once and for all.
+    /// All nodes irrevocably agree on one value.
     Value,
-    /// All agree on a log, and so on any state machine.
+    /// All nodes agree on a log, which can drive any state machine.
     Log,
     /// A register that behaves as if there were one copy.
     Register,
     /// A store that answers on every side of a partition.
     Available,
-    /// A mutual exclusion that failures do not undo.
+    /// Fault-tolerant mutual exclusion.
     Lock,
-    /// All take part in a transaction, or none.
+    /// Either all participants commit a transaction, or none do.
     Commit,
     /// A weighted vote decides one motion.
     Vote,
-    /// Everybody comes to know a mean.
+    /// Every node learns the mean of the nodes' values.
     Average,
-    /// A second copy is kept.
+    /// The data is replicated to a backup.
     Backup,
 }
 
-/// Every problem, in the order of the columns.
+/// All problems, in the column order of the comparison table.
 pub const PROBLEMS: [Problem; 9] = [
     Problem::Value,
     Problem::Log,
@@ -39,7 +39,7 @@ pub const PROBLEMS: [Problem; 9] = [
 ];
 
 impl Problem {
-    /// In two or three words.
+    /// Returns the problem's short display name.
     #[must_use]
     pub const fn name(self) -> Text {
         match self {

@@ -1,28 +1,28 @@
-//! The cluster with which a protocol's sandbox begins.
+//! The initial cluster of a protocol's sandbox.
 
 use crate::model::SettingValue;
 
-/// The nodes and settings of a sandbox.
+/// The default nodes and settings of a protocol's sandbox, a live cluster for free experiments.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Sandbox {
     /// The weight of each node.
     pub weights: &'static [u8],
-    /// The smallest cluster that has a node for each job.
+    /// The minimum number of nodes needed to fill every role.
     pub least_nodes: usize,
-    /// Whether all nodes have the same job.
+    /// Whether all nodes are interchangeable.
     pub is_symmetric: bool,
     /// The settings that differ from their defaults, such as timeouts that would take minutes to watch.
     pub settings: &'static [(&'static str, SettingValue)],
 }
 
 impl Sandbox {
-    /// Nodes that all have the same job.
+    /// Creates a sandbox whose nodes are interchangeable.
     pub(crate) const fn symmetric(weights: &'static [u8]) -> Self {
         Self { weights, least_nodes: 1, is_symmetric: true, settings: &[] }
     }
 
-    /// Nodes with different jobs or initial values.
+    /// Creates a sandbox whose nodes have different roles or initial values.
     pub(crate) const fn asymmetric(weights: &'static [u8], least_nodes: usize) -> Self {
         Self { weights, least_nodes, is_symmetric: false, settings: &[] }
     }

@@ -2,15 +2,17 @@
 
 use crate::model::{InitialNode, NodeId, NodeSet, Setup, Term};
 
-/// What a protocol's starting state consists of. In each of these protocols, the first phase elects or prepares, and the
-/// second commits or accepts.
+/// The kind of starting state that a protocol accepts. In each of these protocols, the first phase elects or
+/// prepares, and the second commits or accepts.
 #[derive(Clone, Copy, Debug)]
 pub enum StateKind {
-    /// Logs, terms, votes, leaders and commit indices.
+    /// A Raft starting state: logs, terms, votes, leaders and commit indices. The function computes which nodes
+    /// would vote for a candidate.
     Raft(Voters),
     /// A promise and an accepted proposal for each acceptor.
     Paxos,
-    /// Only logs, with any ballot in any slot. Term 0 stands for an empty slot.
+    /// A Multi-Paxos starting state, which consists of the ballot accepted in each log slot. Ballot 0 stands for an
+    /// empty slot.
     MultiPaxos,
 }
 

@@ -1,6 +1,6 @@
-//! The real systems of the book's table.
+//! The real-world systems listed in the book.
 
-/// Each system, with the story that is nearest to it.
+/// Pairs each real-world system with the ID of the scenario that models it most closely.
 #[doc(hidden)]
 pub const NEAREST: [(&str, &str); 12] = [
     ("etcd", "raft/in-both"),

@@ -1,4 +1,4 @@
-//! The acceptor of Paxos Commit: holds all managers' votes on a transaction, in the coordinator's place.
+//! The Paxos Commit acceptor, which replaces the coordinator as the store for the resource managers' votes.
 
 use super::leader::Leader;
 use super::messages::{Accepted, Lead, Nack, Promise, Propose};
@@ -12,9 +12,9 @@ pub(super) struct Acceptor {
     /// Votes of ballot 0 that the acceptor will accept together (Gray and Lamport §4.3: one write, one
     /// message).
     held: Vec<Held>,
-    /// Transactions that the acceptor knows of, but not their outcomes, in the order of their turns.
+    /// The known transactions whose outcomes are unknown, in the order in which they will be retried.
     watched: Vec<(Ballot, Deal)>,
-    /// The transaction for which the timer runs.
+    /// The ID of the transaction for which the retry timer is running.
     timed: Option<Ballot>,
 }
 
@@ -35,7 +35,7 @@ impl Acceptor {
         self.watched.iter().find(|(known, _)| *known == tx).map(|(_, deal)| *deal)
     }
 
-    /// Notes that a transaction exists.
+    /// Adds a transaction to the undecided list, unless it is already there.
     pub(super) fn notice(&mut self, tx: Ballot, deal: Deal) {
         if self.deal(tx).is_none() {
             self.watched.push((tx, deal));
@@ -47,7 +47,7 @@ impl Acceptor {
         self.held.retain(|held| held.tx != tx);
     }
 
-    /// Returns the transaction whose turn it is, and moves it to the end of the order.
+    /// Returns the next transaction to retry and moves it to the back of the queue.
     pub(super) fn turn(&mut self) -> Option<(Ballot, Deal)> {
         self.timed = None;
         if !self.watched.is_empty() {
@@ -66,7 +66,7 @@ impl Acceptor {
         (held.yes, held.no)
     }
 
-    /// Lets the timer run for the transaction whose turn it is.
+    /// Starts the retry timer for the first undecided transaction, or cancels it if there is none.
     pub(super) fn watch(&mut self, turn: &mut Turn<'_>, leader: &Leader) {
         let Some((tx, _)) = self.watched.first().copied() else {
             if self.timed.take().is_some() {
@@ -87,7 +87,7 @@ impl Acceptor {
         turn.set_timer(Timer::Retry, range);
     }
 
-    /// Phase 2b. `own` is the leader on this node.
+    /// Handles a proposal of resource managers' votes (Paxos phase 2b). `own` is this node's leader role.
     pub(super) fn on_propose(
         &mut self,
         site: &mut Site,
@@ -150,7 +150,7 @@ impl Acceptor {
         turn.tell(learners.or(leads), Accepted { tx, ballot, yes, no });
     }
 
-    /// Phase 1b.
+    /// Handles a leader's prepare request (Paxos phase 1b).
     pub(super) fn on_lead(
         &mut self,
         site: &mut Site,

@@ -1,4 +1,4 @@
-//! Everything fixed for a run: the coordinator, the managers and the acceptors.
+//! The configuration of a run, including which nodes are the coordinator, resource managers and acceptors.
 
 use super::spec::{
     ABORTS_AFTER_YES, ASKS_ANOTHER, CONFLICT, Conflict, DECIDES_BEFORE_LOG, DOUBT, LAYOUT, Layout, NO_VOTERS,
@@ -17,23 +17,25 @@ pub(super) enum Kind {
     Paxos,
 }
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub(super) kind: Kind,
-    /// In two and three phases every node that has a weight has to agree, whatever threshold is set.
+    /// The quorum rule. In 2PC and 3PC, every node with a non-zero weight must agree, regardless of the threshold.
     pub(super) rule: Rule,
-    /// The managers.
+    /// The resource managers.
     pub(super) managers: NodeSet,
-    /// Paxos: the acceptors.
+    /// The acceptors, used only by Paxos Commit.
     pub(super) acceptors: NodeSet,
-    /// Whether only managers that hold a written register take part.
+    /// Whether a transaction involves only the resource managers that own a key that it writes, rather than all of
+    /// them.
     pub(super) touched_only: bool,
-    /// Whether a transaction that finds a lock taken never waits.
+    /// Whether a transaction aborts instead of waiting when a lock is taken.
     pub(super) never_waits: bool,
-    /// Whether acceptors send their messages directly to the managers.
+    /// Whether acceptors report accepted votes directly to the resource managers, bypassing the leader (Faster
+    /// Paxos Commit).
     pub(super) faster: bool,
-    /// Managers that vote no.
+    /// The resource managers that are configured to vote no on every transaction.
     pub(super) objectors: NodeSet,
     pub(super) retry: SpanRange,
     pub(super) doubt: SpanRange,
@@ -85,7 +87,8 @@ impl Config {
         }
     }
 
-    /// Two and three phases: the rule by which votes are counted, whatever weights were set since the start.
+    /// Returns the rule by which 2PC and 3PC count votes, which ignores later weight changes, or `None` for Paxos
+    /// Commit.
     pub(super) fn counts_by(&self) -> Option<&Rule> {
         match self.kind {
             Kind::TwoPhase | Kind::ThreePhase => Some(&self.rule),
@@ -93,7 +96,7 @@ impl Config {
         }
     }
 
-    /// The node that coordinates, or leads, as long as no other node has had to take over.
+    /// Returns the node that is the coordinator or leader until another node takes over.
     pub(super) fn first(&self) -> NodeId {
         match self.kind {
             Kind::TwoPhase | Kind::ThreePhase => FIRST,
@@ -101,13 +104,13 @@ impl Config {
         }
     }
 
-    /// How long a transaction may take to end while one node is silent: the time until its leader tries
-    /// again, then the time until another acceptor does, then the time until a manager in doubt asks.
+    /// Returns how long a transaction may take to finish while one node is unresponsive. This covers a retry by the
+    /// leader, a takeover by another acceptor, and a query by an in-doubt manager.
     pub(super) fn patience(&self) -> Span {
         Span(self.doubt.most.0 + 3 * self.retry.most.0)
     }
 
-    /// The manager that holds a register.
+    /// Returns the resource manager whose shard contains `key`.
     pub(super) fn owner(&self, key: Key) -> Option<NodeId> {
         let place = usize::from(key.0).checked_rem(self.managers.len())?;
         self.managers.iter().nth(place)
@@ -120,13 +123,13 @@ impl Config {
         Deal { command, parties: if self.touched_only { touched } else { self.managers }, coordinator }
     }
 
-    /// The registers of a node that a command writes.
+    /// Returns the keys that `command` writes and `node` owns.
     pub(super) fn local(&self, node: NodeId, command: Command) -> [Option<Key>; 2] {
         command.op.writes().map(|key| key.filter(|key| self.owner(*key) == Some(node)))
     }
 
-    /// Paxos: the smallest group of acceptors, counted from a leader on, that is a quorum. The other
-    /// acceptors are needed only when one of these fails.
+    /// Returns just enough acceptors for a quorum, in ID order starting at `leader`. Paxos Commit needs the other
+    /// acceptors only if one of these fails.
     pub(super) fn active(&self, leader: NodeId) -> NodeSet {
         let (before, from): (Vec<NodeId>, Vec<NodeId>) =
             self.acceptors.iter().partition(|node| *node < leader);
@@ -146,7 +149,8 @@ impl Config {
         self.deal(command, self.first()).parties
     }
 
-    /// Whether a transaction that this manager begins has the cost that [`Self::cost`] states.
+    /// Returns whether the cost predicted by [`Self::cost`] applies to a transaction that this resource manager
+    /// starts. It applies only to the first manager.
     #[must_use]
     pub fn begins_as_foretold(&self, manager: NodeId) -> bool {
         self.managers.iter().next() == Some(manager)
@@ -185,7 +189,7 @@ impl Config {
     }
 }
 
-/// What a transaction costs.
+/// The cost of a transaction in message delays, messages and disk writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
     /// Consecutive message delays until every manager knows the outcome.
@@ -208,5 +212,5 @@ pub fn config(id: &str, setup: &Setup<'_>) -> Option<Config> {
     Some(Config::new(kind, setup))
 }
 
-/// The coordinator of two and three phases.
+/// The coordinator in 2PC and 3PC.
 const FIRST: NodeId = NodeId(0);

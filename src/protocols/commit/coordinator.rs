@@ -1,4 +1,4 @@
-//! The coordinator of two and three phases: asks the managers, counts votes, writes its log, and tells the
+//! The coordinator of 2PC and 3PC. It collects the resource managers' votes, logs its decision and announces the
 //! outcome.
 
 use super::config::Kind;
@@ -13,14 +13,14 @@ use crate::quorum::{Standing, Tally};
 /// The state that a coordinator loses in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Coordinator {
-    /// Transactions that are not decided, the oldest first.
+    /// The undecided transactions, oldest first.
     open: Vec<Open>,
-    /// Transactions that the coordinator has begun, or has said to be aborted, since it last started. A late
-    /// or repeated message does not open them again.
+    /// The transactions that the coordinator has begun or reported as aborted since it last started. A late or
+    /// duplicate message does not reopen them.
     seen: Sessions,
-    /// The commits of its log, with the managers that have them on disk.
+    /// The logged commits, each with the managers that have acknowledged it.
     told: Vec<Told>,
-    /// The start of the wait that the timer measures.
+    /// When the oldest unanswered request was sent. The retry timer is measured from this time.
     timed: Option<LocalTime>,
 }
 
@@ -29,32 +29,32 @@ pub(super) struct Coordinator {
 struct Told {
     tx: Ballot,
     acked: NodeSet,
-    /// When the coordinator last told it.
+    /// When the coordinator last sent the commit decision.
     since: LocalTime,
 }
 
-/// A transaction that is not decided.
+/// The coordinator's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Open {
     tx: Ballot,
     deal: Deal,
-    /// The votes; in the precommit phase, the managers that know that all have voted yes.
+    /// The votes, or the acknowledgements during the pre-commit phase.
     tally: Tally,
-    /// Whether all have voted yes and are now told so.
+    /// Whether all managers have voted yes and the pre-commit phase has begun.
     precommitting: bool,
-    /// Whether this node ends the transaction in place of its coordinator.
+    /// Whether this node has taken over the transaction from its original coordinator.
     takes_over: bool,
-    /// When the coordinator asked the question whose answers it waits for.
+    /// When the coordinator sent the current phase's request.
     since: LocalTime,
 }
 
-/// A decision of the coordinator that is not told yet. In three phases the node settles the transaction
-/// first. It then passes the decision to [`Coordinator::announce`].
+/// A coordinator's decision that has not been announced yet. In 3PC, the node applies the outcome locally before
+/// passing it to [`Coordinator::announce`].
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Decided {
     pub(super) tx: Ballot,
     pub(super) commit: bool,
-    /// The managers to tell.
+    /// The resource managers that must be told the decision.
     to: NodeSet,
 }
 
@@ -83,7 +83,7 @@ impl Coordinator {
         self.open.iter().position(|open| open.tx == tx)
     }
 
-    /// The transaction that has waited longest for an answer: its place, and the start of the wait.
+    /// Returns the index of the transaction that has waited longest for replies, and when its wait began.
     fn oldest(&self) -> Option<(usize, LocalTime)> {
         let since = self.open.iter().enumerate().map(|(place, open)| (place, open.since));
         since.min_by_key(|(_, since)| *since)
@@ -174,7 +174,7 @@ impl Coordinator {
         None
     }
 
-    /// Three phases: no node commits before all know that all have voted yes.
+    /// Starts 3PC's pre-commit phase, so that no node commits before every node knows that all have voted yes.
     fn precommit_all(&mut self, turn: &mut Turn<'_>, place: usize) {
         let open = &mut self.open[place];
         let (tx, deal) = (open.tx, open.deal);
@@ -210,7 +210,7 @@ impl Coordinator {
         None
     }
 
-    /// Ends a transaction with a commit. The decision is on disk before any other node hears of it.
+    /// Decides to commit a transaction. The decision is persisted before any other node learns of it.
     fn commit(&mut self, site: &mut Site, turn: &mut Turn<'_>, tx: Ballot, deal: Deal) -> Decided {
         if turn.config.kind == Kind::TwoPhase {
             if turn.config.decides_before_log {
@@ -226,7 +226,7 @@ impl Coordinator {
         Decided { tx, commit: true, to: deal.parties }
     }
 
-    /// Ends a transaction with an abort. Two phases keep no record of it: a missing record means an abort.
+    /// Decides to abort a transaction. 2PC does not log aborts, because a missing record implies an abort.
     fn abort(&self, site: &mut Site, turn: &mut Turn<'_>, place: usize) -> Decided {
         let Open { tx, deal, ref tally, .. } = self.open[place];
         let told = deal.parties.minus(tally.no());
@@ -237,7 +237,7 @@ impl Coordinator {
         Decided { tx, commit: false, to: told }
     }
 
-    /// Closes a transaction that is decided, and tells the outcome.
+    /// Sends the outcome to the managers and removes the transaction from the undecided list.
     pub(super) fn announce(&mut self, site: &Site, turn: &mut Turn<'_>, decided: Decided) {
         let Decided { tx, commit, to } = decided;
         self.forget(tx);
@@ -271,7 +271,7 @@ impl Coordinator {
         }
     }
 
-    /// After a crash the coordinator does not know which managers have the commits of the log.
+    /// Resends all logged commits after a restart, because the acknowledgements were lost in the crash.
     pub(super) fn reopen_log(&mut self, site: &Site, turn: &mut Turn<'_>) {
         let commits = site.disk.commits.iter();
         let told = commits.map(|(tx, _)| Told { tx: *tx, acked: NodeSet::EMPTY, since: turn.now });
@@ -279,8 +279,7 @@ impl Coordinator {
         self.tell_since(site, turn, turn.now);
     }
 
-    /// Tells commits again that were last told at the given time or earlier, to managers that have not
-    /// acknowledged them.
+    /// Resends the commits last sent at or before `cutoff` to the managers that have not acknowledged them.
     fn tell_since(&mut self, site: &Site, turn: &mut Turn<'_>, then: LocalTime) {
         let late = self.told.iter_mut().filter(|told| told.since <= then);
         let late = late.map(|told| {
@@ -295,7 +294,7 @@ impl Coordinator {
         self.wait_on(turn);
     }
 
-    /// Lets the timer run for the longest wait. Transactions that begin and end meanwhile do not restart it.
+    /// Sets the retry timer for the transaction that has waited longest. Newer transactions do not restart it.
     pub(super) fn wait_on(&mut self, turn: &mut Turn<'_>) {
         let told = self.told.iter().map(|told| told.since).min();
         let open = self.oldest().map(|(_, since)| since);
@@ -337,7 +336,8 @@ impl Coordinator {
         None
     }
 
-    /// Three phases: another node stands in for this coordinator, which was too slow and must not go on.
+    /// Yields to a node that is taking over from this slow 3PC coordinator. Aborts the transaction unless
+    /// pre-commit has begun.
     pub(super) fn give_way(&mut self, site: &mut Site, turn: &mut Turn<'_>, tx: Ballot) -> Option<Decided> {
         let place = self.position(tx);
         if let Some(place) = place.filter(|place| !self.open[*place].precommitting) {
@@ -348,7 +348,7 @@ impl Coordinator {
         None
     }
 
-    /// Three phases: commits a transaction in place of its coordinator.
+    /// Takes over as the 3PC coordinator of a transaction, starting at the pre-commit phase.
     pub(super) fn lead_on(&mut self, turn: &mut Turn<'_>, tx: Ballot, deal: Deal) {
         self.forget(tx);
         let tally = Tally::new(ALL);
@@ -358,7 +358,7 @@ impl Coordinator {
     }
 }
 
-/// The nodes whose vote a transaction does not need, because they are not among its parties.
+/// Returns the nodes that do not take part in a transaction, and whose votes are therefore not needed.
 fn outsiders(turn: &Turn<'_>, deal: Deal) -> NodeSet {
     NodeSet::full(turn.config.rule.nodes()).minus(deal.parties)
 }

@@ -10,22 +10,22 @@ use crate::model::{
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// How often the node has started.
+    /// The node's incarnation number, which counts its starts.
     pub era: u32,
-    /// How often the coordinator of two phases has started, as far as this manager knows; 0 if it has not
-    /// restarted.
+    /// The latest known incarnation of the 2PC coordinator, or 0 if it has not restarted.
     pub life: u32,
-    /// The highest round of a transaction that this node has begun, voted on, or seen the end of.
+    /// The highest sequence number in the ID of any transaction that this node has prepared or seen decided. New
+    /// transactions get a higher number.
     pub round: u32,
-    /// The shard: its registers, in order.
+    /// The registers of this node's shard, sorted by key.
     pub stored: Vec<Stored>,
     /// Transactions for which the manager is prepared and whose outcome it does not know. They hold locks.
     pub prepared: Vec<Transaction>,
-    /// The known outcomes.
+    /// The transactions that this node knows to have committed or aborted.
     pub outcomes: Outcomes,
     /// Requests whose transactions are known to be committed, whichever manager began them.
     pub done: Sessions,
-    /// Requests whose transactions are known to be aborted, and requests that this node has refused for good.
+    /// Requests whose transactions are known to have aborted, and requests that this node has permanently rejected.
     pub refused: Sessions,
     /// The coordinator's log: commits that not all managers have acknowledged.
     pub commits: Vec<(Ballot, Deal)>,
@@ -41,69 +41,70 @@ pub struct Outcomes {
     count: u32,
 }
 
-/// A transaction's instances at an acceptor.
+/// An acceptor's durable state for the Paxos instances of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Poll {
-    /// The transaction.
+    /// The transaction's ID, which reuses the ballot type.
     pub tx: Ballot,
-    /// Its command, and the nodes that take part.
+    /// The transaction's command and participants.
     pub deal: Deal,
-    /// The ballot promised, in all instances.
+    /// The highest ballot promised. It applies to the Paxos instances of all the transaction's participants.
     pub promised: Ballot,
-    /// By instance: the ballot of the value accepted last, and whether that value was *prepared*.
+    /// For each manager's instance, the ballot of the last accepted vote and whether that vote was *prepared*.
     pub accepted: Vec<(NodeId, Ballot, bool)>,
 }
 
 /// One write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// The node starts.
+    /// The node has started with this incarnation number.
     Era(u32),
-    /// The coordinator of two phases has started again.
+    /// The 2PC coordinator has restarted with this incarnation number.
     Life(u32),
     /// A resource manager has prepared the transaction.
     Prepared(Transaction),
-    /// A manager knows that all have voted yes.
+    /// Records that the transaction with this ID is pre-committed, because all participants have voted yes (3PC).
     PreCommitted(Ballot),
-    /// A node learns an outcome.
+    /// Records that a transaction has committed or aborted.
     Settled {
-        /// The transaction.
+        /// The ID of the decided transaction.
         tx: Ballot,
-        /// Whether it is committed.
+        /// `true` if the transaction committed, or `false` if it aborted.
         commit: bool,
         /// The client's request, if the node knows it.
         request: Option<RequestId>,
     },
     /// A request is rejected permanently, so no later transaction can commit it.
     Refused(RequestId),
-    /// The coordinator commits.
+    /// Logs the coordinator's decision to commit the transaction with this ID.
     Committed(Ballot, Deal),
-    /// All managers have acknowledged the commit.
+    /// Removes the transaction with this ID from the coordinator's log, because all participants have acknowledged
+    /// its commit.
     Forgot(Ballot),
-    /// An acceptor promises.
+    /// An acceptor promises a ballot. The fields are the transaction's ID, its details and the ballot.
     Promised(Ballot, Deal, Ballot),
-    /// An acceptor accepts.
+    /// An acceptor accepts managers' votes in a ballot.
     Accepted {
-        /// The transaction.
+        /// The ID of the transaction whose votes are accepted.
         tx: Ballot,
-        /// Its command, and the nodes that take part.
+        /// The transaction's command and participants.
         deal: Deal,
-        /// The ballot.
+        /// The Paxos ballot in which the votes are accepted.
         ballot: Ballot,
-        /// The managers for which *prepared* is accepted.
+        /// The resource managers whose accepted vote is *prepared* (yes).
         yes: NodeSet,
-        /// The managers for which *aborted* is accepted.
+        /// The resource managers whose accepted vote is *aborted* (no).
         no: NodeSet,
     },
 }
 
-/// A transaction in the form in which [`Sessions`] stores it: as one of the numbered requests of its manager.
+/// Encodes a transaction ID as a request ID, with its manager as the client, so that [`Sessions`] can store it.
 pub(super) fn counted(tx: Ballot) -> RequestId {
     RequestId { client: ClientId(tx.node().0.into()), seq: tx.round() }
 }
 
 impl Outcomes {
-    /// The outcome of a transaction, if it is known.
+    /// Returns whether a transaction committed, or `None` if its outcome is unknown.
     #[must_use]
     pub fn get(&self, tx: Ballot) -> Option<bool> {
         let tx = counted(tx);
@@ -137,7 +138,7 @@ impl Durable {
         self.prepared.iter().find(|tx| tx.keys.contains(&Some(key)))
     }
 
-    /// A transaction in doubt.
+    /// Returns the transaction with ID `tx` if it is prepared here and its outcome is unknown.
     #[must_use]
     pub fn in_doubt(&self, tx: Ballot) -> Option<&Transaction> {
         self.prepared.iter().find(|known| known.id == tx)

@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The commit protocols' catalogue entries: their guarantees, their checked properties and the scenarios that
+//! demonstrate them.
 
 use super::{ACCEPT, ALL, Config, DOUBT, PREPARE, PaxosCommit, RETRY, ThreePhase, TwoPhase, config};
 use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
@@ -95,7 +96,7 @@ impl Listed for ThreePhase {
             )],
         },
         properties: || properties(CommitAgreement::default()),
-        // Managers stand in for a coordinator one after another, which takes time.
+        // Managers take over from the coordinator one after another, which takes time.
         goals: |setup| goals(EVERYBODY, 4 + 3 * setup.rule.nodes() as u64, 16, setup),
         figures: Some(|setup, run| figures(ThreePhase::SPEC.id, setup, run)),
         // If nodes decide differently, clients see half a transaction.
@@ -109,7 +110,7 @@ impl Listed for ThreePhase {
             assumes: &[
                 Assumption::Whole,
                 Assumption::Heard,
-                // The time for a question and its answer, which waits for the disk.
+                // A request and its reply, each of which may wait for a disk write.
                 Assumption::InTime(|settings| Wait {
                     patience: settings.range(RETRY.id).least.min(settings.range(DOUBT.id).least),
                     pause: Span(0),
@@ -167,7 +168,7 @@ impl Listed for PaxosCommit {
             )],
         },
         properties: || properties(CommitAgreement::resting_on(PREPARE, ACCEPT)),
-        // Ballots are tried in a widening range.
+        // Leaders back off exponentially between ballots.
         goals: |setup| goals(ACCEPTORS, 4, 30, setup),
         figures: Some(|setup, run| figures(PaxosCommit::SPEC.id, setup, run)),
         model: Some(Model::Store),
@@ -234,7 +235,7 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let nodes = setup.rule.nodes();
     let last = last_decided(&config, run, now);
     let spent = last.and_then(|(tx, slot)| spent(run.trace(), upto, run.spec(), nodes, tx.bits(), slot));
-    // The papers state the cost of an undisturbed transaction that the first manager begins.
+    // The papers state the cost of a fault-free transaction that the first manager begins.
     let like_that = last.is_some_and(|(tx, _)| {
         let disturbs = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
         config.begins_as_foretold(tx.node())

@@ -1,10 +1,10 @@
-//! One instance of Paxos for each manager's vote: counting what acceptors accept.
+//! Counts acceptances in Paxos Commit, which runs one Paxos instance for each manager's vote.
 
 use super::ACCEPT;
 use crate::model::{Ballot, NodeId, NodeSet};
 use crate::quorum::{Rule, Tally};
 
-/// The values known to be accepted in a ballot, by manager.
+/// Counts, for one ballot of Paxos Commit, which acceptors have accepted each resource manager's vote.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Instances {
     pub(super) ballot: Ballot,
@@ -13,10 +13,10 @@ pub(super) struct Instances {
     tallies: Vec<(NodeId, bool, Tally)>,
 }
 
-/// The result of passing an acceptance to a role that may count it.
+/// The result of handling an acceptor's `Accepted` message at a Paxos Commit leader or resource manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Count {
-    /// The role does not count acceptances for this transaction and ballot.
+    /// The `Accepted` message was ignored, because the receiver is not tracking its transaction and ballot.
     Ignored,
     /// The acceptance is counted, and no outcome is chosen yet.
     Pending,
@@ -62,7 +62,7 @@ impl Instances {
         &mut self.tallies[place].2
     }
 
-    /// The tally with the fewest acceptors, for the ring in the picture.
+    /// Returns the tally with the fewest acceptors, which the diagram shows as quorum progress.
     pub(super) fn lacking(&self) -> Option<&Tally> {
         self.tallies.iter().map(|(.., tally)| tally).min_by_key(|tally| tally.yes().len())
     }

@@ -1,5 +1,5 @@
-//! The leader of Paxos Commit: lets all managers vote in ballot 0. In a higher ballot it finds out which
-//! votes were left open, and ends them.
+//! The Paxos Commit leader. In ballot 0, it asks all managers to vote. In higher ballots, it recovers their votes
+//! and proposes *aborted* for any that are missing.
 
 use super::acceptor::Acceptor;
 use super::instances::{Count, Instances};
@@ -9,7 +9,7 @@ use super::{Deal, PREPARE, Turn, Why, Write};
 use crate::model::{Ballot, NodeId, NodeSet};
 use crate::quorum::{Standing, Tally};
 
-/// The transactions that a node leads. It forgets them in a crash, which does no harm: any acceptor may lead.
+/// The transactions that a node leads. Losing this state in a crash is safe, because any acceptor can take over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Leader {
     leads: Vec<Lead>,
@@ -29,13 +29,14 @@ struct Lead {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Stage {
-    /// Phase 1.
+    /// Paxos phase 1, in which the leader collects promises.
     Preparing {
         promises: Tally,
-        /// By instance: the value accepted in the highest ballot.
+        /// The highest-ballot vote that the promises report for each participant, as (resource manager, ballot,
+        /// whether it voted yes).
         highest: Vec<(NodeId, Ballot, bool)>,
     },
-    /// Ballot 0, where managers propose, and phase 2.
+    /// The leader counts acceptances, either in phase 2 or in ballot 0, where the managers propose.
     Counting(Instances),
 }
 
@@ -52,7 +53,7 @@ impl Leader {
         }
     }
 
-    /// The parties of a transaction, if this node leads it.
+    /// Returns the participants of a transaction, if this node leads it.
     pub(super) fn parties(&self, tx: Ballot) -> Option<NodeSet> {
         self.leads.iter().find(|lead| lead.tx == tx).map(|lead| lead.deal.parties)
     }
@@ -70,8 +71,8 @@ impl Leader {
         self.leads.iter_mut().find(|lead| lead.tx == tx && lead.ballot == ballot)
     }
 
-    /// The manager that begins sends its vote, which asks the leader to let the others vote. Returns whether
-    /// the leader has begun to lead the transaction.
+    /// Starts ballot 0 when the initiating manager's vote arrives, by asking the other managers to vote. Returns
+    /// whether this call started it.
     pub(super) fn lead_votes(&mut self, turn: &mut Turn<'_>, from: NodeId, tx: Ballot, deal: Deal) -> bool {
         if from != tx.node() || self.lost(tx).is_some() {
             return false;
@@ -84,7 +85,7 @@ impl Leader {
         true
     }
 
-    /// A transaction has not ended in time, so this acceptor ends it, in a ballot of its own.
+    /// Takes over a transaction that has not finished in time by starting a new ballot.
     pub(super) fn take_over(&mut self, site: &mut Site, turn: &mut Turn<'_>, acceptor: &mut Acceptor) {
         let Some((tx, deal)) = acceptor.turn() else {
             turn.because(Why::IgnoredRetry {});
@@ -142,7 +143,7 @@ impl Leader {
         turn.tell(turn.config.acceptors, Propose { tx, deal, ballot, leader, yes, no });
     }
 
-    /// Counts an acceptance in a ballot that this node leads, and tells the outcome once it is chosen.
+    /// Counts an acceptance in a ballot that this node leads, and announces the outcome once it is chosen.
     pub(super) fn on_accepted(
         &mut self,
         site: &Site,

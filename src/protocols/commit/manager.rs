@@ -19,20 +19,20 @@ pub(super) struct Manager {
     /// Transactions whose vote waits for a lock, with the nodes that asked for the vote, in order. There are
     /// never many, because these transactions hold locks on other managers.
     votes: Vec<(Ballot, Deal, NodeId)>,
-    /// Clients' requests that wait for a lock, in order. Each waits in the line of one locked register.
+    /// For each locked register, the queue of client requests that wait for its lock.
     lines: BTreeMap<Key, VecDeque<Command>>,
-    /// The requests that are in a line.
+    /// The IDs of all requests in `lock_queues`.
     queued: BTreeSet<RequestId>,
-    /// The node that this manager takes for the coordinator or leader, and the number of that node's starts.
-    /// In two phases this number is on disk, too.
+    /// The node that this manager believes to be the coordinator or leader. In 2PC, its incarnation number is also
+    /// persisted.
     leader: NodeId,
     era: u32,
     /// Faster Paxos Commit: the values that acceptors have reported as accepted, by transaction.
     learning: Vec<(Ballot, Instances)>,
-    /// Paxos: requests for other managers. The time is when this manager first asked, without an answer,
-    /// whether the other manager has the request.
+    /// In Paxos Commit, the client requests that were redirected to another resource manager, each with the time of
+    /// the first unanswered query about whether it arrived there.
     sent_on: SentOn<Option<LocalTime>>,
-    /// For a flaw: transactions that the manager aborted on its own.
+    /// Transactions that the manager aborted unilaterally because the `aborts-after-yes` flaw is enabled.
     guessed: Vec<Transaction>,
 }
 
@@ -58,7 +58,8 @@ impl Manager {
         self.leader
     }
 
-    /// Takes a node for the coordinator from now on. Messages from before its last restart may still arrive.
+    /// Sets the current coordinator. Its incarnation never decreases, because messages from before its last restart
+    /// may still arrive.
     pub(super) fn turn_to(&mut self, leader: NodeId, era: u32) {
         let before = if leader == self.leader { self.era } else { 0 };
         (self.leader, self.era) = (leader, era.max(before));
@@ -73,27 +74,27 @@ impl Manager {
         self.learning.retain(|(known, _)| *known != tx);
     }
 
-    /// Lets a vote wait. It waits only once, however often the same node asks for it.
+    /// Defers a vote, ignoring duplicate requests from the same node.
     fn hold_vote(&mut self, tx: Ballot, deal: Deal, from: NodeId) {
         if !self.votes.contains(&(tx, deal, from)) {
             self.votes.push((tx, deal, from));
         }
     }
 
-    /// Lets a request wait. It waits only once, however often its client asks.
+    /// Queues a request for a register's lock, unless it is already queued.
     fn queue(&mut self, key: Key, command: Command) {
         if self.queued.insert(command.request) {
             self.lines.entry(key).or_default().push_back(command);
         }
     }
 
-    /// Puts a request that has waited for one register first in the line for another.
+    /// Puts a request that has already waited for another lock at the front of the queue for `key`.
     fn queue_first(&mut self, key: Key, command: Command) {
         self.queued.insert(command.request);
         self.lines.entry(key).or_default().push_front(command);
     }
 
-    /// Takes the first request out of a register's line.
+    /// Removes and returns the first request that waits for a register's lock.
     fn next(&mut self, key: Key) -> Option<Command> {
         let line = self.lines.get_mut(&key)?;
         let first = line.pop_front()?;
@@ -135,9 +136,9 @@ impl Manager {
         }
     }
 
-    /// Handles a request for a register of another manager, the owner. Paxos: when the client asks again,
-    /// this manager asks the owner whether it has the request. If the owner does not confirm that for long,
-    /// the request is refused by a manager whose vote it would need, and which has not voted yes.
+    /// Redirects a request to the manager that owns its register. In Paxos Commit, a client's retry also makes this
+    /// manager ask whether the owner has the request. If the owner stays silent for too long, a participant that
+    /// has not voted yes rejects the request.
     fn send_on(&mut self, site: &mut Site, turn: &mut Turn<'_>, command: Command, owner: NodeId) {
         let Command { request, op } = command;
         let voted = site.disk.prepared.iter().any(|known| known.command.request == request);
@@ -167,7 +168,7 @@ impl Manager {
         }
     }
 
-    /// A client of this manager has asked another manager again.
+    /// Handles another manager's query about a redirected request, and replies `Found` if the request is pending here.
     pub(super) fn on_seek(&self, site: &Site, turn: &mut Turn<'_>, from: NodeId, request: RequestId) {
         let mut begun = site.disk.prepared.iter().filter(|known| known.mine);
         if self.queued.contains(&request) || begun.any(|known| known.command.request == request) {
@@ -178,13 +179,14 @@ impl Manager {
         }
     }
 
-    /// The manager to which a client was sent has the request, and will answer it.
+    /// Handles the confirmation that a redirected request has reached its owner, which will reply to the client.
     pub(super) fn on_found(&mut self, turn: &mut Turn<'_>, from: NodeId, request: RequestId) {
         turn.because(Why::LeaveTo { from });
         self.sent_on.forget(request);
     }
 
-    /// Another manager will never vote yes on a request. If the request waits in a line, it is never begun.
+    /// Handles the notice that another manager will never vote yes on a request. If the request is queued here, it
+    /// is never started.
     pub(super) fn on_drop(site: &mut Site, turn: &mut Turn<'_>, from: NodeId, request: RequestId) {
         turn.because(Why::DropRequest { from });
         if !site.disk.refused.contains(request) {
@@ -219,8 +221,8 @@ impl Manager {
         }
     }
 
-    /// The first manager prepares before it asks for the commit (Gray and Lamport §3.1). It holds no
-    /// lock while it waits for one.
+    /// Starts a transaction. The initiating manager prepares before it requests the commit (Gray and Lamport §3.1).
+    /// It holds no locks while it waits for a lock.
     fn begin(&mut self, site: &mut Site, roles: &mut Roles, turn: &mut Turn<'_>, command: Command) {
         if let Some((key, tx)) = Self::taken(site, turn, command) {
             turn.because(Why::BeginWaits { tx });
@@ -242,13 +244,13 @@ impl Manager {
         }
     }
 
-    /// The first register that a transaction needs here and that another transaction has locked.
+    /// Returns the first locked local register that `command` writes, and the transaction that holds the lock.
     fn taken(site: &Site, turn: &Turn<'_>, command: Command) -> Option<(Key, Ballot)> {
         let mut keys = turn.config.local(site.me, command).into_iter().flatten();
         keys.find_map(|key| site.disk.holder(key).map(|holder| (key, holder.id)))
     }
 
-    /// Asks a coordinator to let the others vote.
+    /// Asks a coordinator to collect the other managers' votes.
     pub(super) fn ask_for_commit(
         &self,
         site: &Site,
@@ -265,7 +267,7 @@ impl Manager {
         turn.send(coordinator, Begin { tx, deal, era });
     }
 
-    /// Writes that the manager is prepared. From then on the transaction is in doubt here.
+    /// Persists the prepared state. From then on, the transaction is in doubt at this manager.
     fn prepare(site: &mut Site, roles: &mut Roles, turn: &mut Turn<'_>, id: Ballot, deal: Deal) {
         if site.disk.prepared.is_empty() {
             turn.set_timer(Timer::Doubt, turn.config.doubt);
@@ -306,8 +308,8 @@ impl Manager {
         }
     }
 
-    /// Wait-die: an older transaction waits for a younger one, by their numbers, but never the reverse. So no
-    /// circle of waiting transactions arises.
+    /// Acquires the locks and votes yes, or resolves a conflict by wait-die. An older transaction may wait for a
+    /// younger one, but never the reverse, which prevents deadlock.
     fn lock(&mut self, site: &mut Site, roles: &mut Roles, turn: &mut Turn<'_>, from: NodeId, ask: &Prepare) {
         let Prepare { tx, deal } = *ask;
         if let Some((_, holder)) = Self::taken(site, turn, deal.command) {
@@ -356,7 +358,7 @@ impl Manager {
         }
     }
 
-    /// Paxos: the manager's own proposal, in ballot 0.
+    /// Proposes this manager's vote in ballot 0 of Paxos Commit.
     fn propose(site: &Site, turn: &mut Turn<'_>, tx: Ballot, deal: Deal, prepared: bool, leader: NodeId) {
         let me = NodeSet::only(site.me);
         let (yes, no) = if prepared { (me, NodeSet::EMPTY) } else { (NodeSet::EMPTY, me) };
@@ -364,8 +366,7 @@ impl Manager {
         turn.tell(turn.config.active(leader), propose);
     }
 
-    /// Learns the outcome of a transaction that had none here yet. Its locks become free, and its client gets
-    /// an answer.
+    /// Persists the newly learned outcome of a transaction, releases its locks and replies to its client.
     pub(super) fn settle(
         &mut self,
         site: &mut Site,
@@ -408,14 +409,14 @@ impl Manager {
         doubt.or_else(poll).or_else(|| others().map(|deal| deal.command))
     }
 
-    /// Goes on after locks were freed. Votes that waited for them go first, as their transactions hold locks
-    /// on other managers. Then come clients' requests, up to the first that takes the lock.
+    /// Resumes the work that waited for the freed locks. Deferred votes go first, because their transactions hold
+    /// locks at other managers. Client requests follow until one takes the lock.
     fn go_on(&mut self, site: &mut Site, roles: &mut Roles, turn: &mut Turn<'_>, freed: [Option<Key>; 2]) {
         for (tx, deal, from) in self.votes.clone() {
             let needed = turn.config.local(site.me, deal.command);
             let gets_on = needed.iter().any(|key| key.is_some() && freed.contains(key));
             if gets_on && site.disk.outcomes.get(tx).is_none() {
-                // Several nodes may have asked. A manager that has voted by now votes the same again.
+                // Several nodes may have requested the vote. If the manager has voted by now, it repeats that vote.
                 self.on_prepare(site, roles, turn, from, &Prepare { tx, deal });
                 if site.disk.in_doubt(tx).is_some() {
                     self.votes.retain(|vote| *vote != (tx, deal, from));
@@ -473,7 +474,7 @@ impl Manager {
                 }
                 self.settle(site, roles, turn, tx, commit);
                 if turn.config.kind == Kind::ThreePhase {
-                    // The node that ended the transaction in place of this coordinator has told all.
+                    // The node that took over from this coordinator has already notified everyone.
                     roles.coordinator.forget(tx);
                     roles.coordinator.wait_on(turn);
                 }
@@ -484,8 +485,8 @@ impl Manager {
         }
     }
 
-    /// Faster Paxos Commit: a manager in doubt counts acceptances itself, and settles the transaction once
-    /// its outcome is chosen.
+    /// Counts an acceptance at an in-doubt manager in the faster variant of Paxos Commit, and applies the outcome
+    /// once it is chosen.
     pub(super) fn on_accepted(
         &mut self,
         site: &mut Site,
@@ -515,8 +516,7 @@ impl Manager {
         Count::Chosen(commit)
     }
 
-    /// Two phases: the coordinator has restarted. Transactions that begin from now on carry the new number of
-    /// its starts.
+    /// Handles the notice that the 2PC coordinator has restarted. New transactions carry its new incarnation number.
     pub(super) fn on_back(&mut self, site: &mut Site, turn: &mut Turn<'_>, from: NodeId, era: u32) {
         turn.because(Why::NoteLife { from, era });
         if from == self.leader {
@@ -524,7 +524,7 @@ impl Manager {
         }
     }
 
-    /// Turns to a coordinator. In two phases, a new number of its starts is written to disk.
+    /// Sets the current coordinator and, in 2PC, persists its incarnation number if that is new.
     fn note_leader(&mut self, site: &mut Site, turn: &mut Turn<'_>, leader: NodeId, era: u32) {
         if turn.config.kind == Kind::TwoPhase && era > self.era {
             turn.persist(&mut site.disk, Write::Life(era));
@@ -539,8 +539,8 @@ impl Manager {
         }
     }
 
-    /// The doubt timer has run out: a manager in doubt asks for the outcome, or lets another node end the
-    /// transaction. Returns the transactions that are left to the termination protocol of three phases.
+    /// Handles the in-doubt timeout by asking other nodes for the outcomes. In 3PC, returns the in-doubt
+    /// transactions for the termination protocol instead.
     pub(super) fn on_doubt(
         &mut self,
         site: &mut Site,
@@ -571,7 +571,8 @@ impl Manager {
                 Kind::Paxos => turn.config.acceptors,
                 Kind::TwoPhase | Kind::ThreePhase => deal.parties.or(NodeSet::only(deal.coordinator)),
             };
-            // A coordinator on this same node may know, too; other roles of the node would have told already.
+            // A coordinator on this node may know the outcome too. The node's other roles would already have
+            // reported it.
             let to = if ask.contains(site.me) && turn.config.first() != site.me {
                 ask.minus(NodeSet::only(site.me))
             } else {

@@ -154,14 +154,14 @@ variants! {
     }
 }
 
-/// The state of a manager in a transaction, as told to another manager.
+/// A manager's state in a transaction, as reported during 3PC's termination protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reached {
     /// The manager has not voted, or has voted yes.
     Waiting,
     /// The manager knows that all have voted yes.
     PreCommitted,
-    /// The manager knows the outcome.
+    /// The manager knows the outcome, which is `true` for commit.
     Over(bool),
 }
 

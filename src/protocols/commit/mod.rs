@@ -165,14 +165,14 @@ use crate::model::{
 use config::Kind;
 use node::Node;
 
-/// The command of a transaction, and the nodes that take part.
+/// A transaction's command, participants and coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Deal {
-    /// The command.
+    /// The client command that the transaction executes.
     pub command: Command,
-    /// The nodes that have to agree.
+    /// The participants, which must all vote yes.
     pub parties: NodeSet,
-    /// The node that the manager asks to coordinate the transaction, or to lead it first.
+    /// The transaction's coordinator or, in Paxos Commit, its initial leader.
     pub coordinator: NodeId,
 }
 
@@ -183,7 +183,8 @@ impl From<Transaction> for Deal {
     }
 }
 
-/// A step of a node of any kind. The code of the roles is compiled once for all kinds.
+/// The context through which a node sends messages, sets timers and persists state while it handles an input. All
+/// three commit protocols share it, so that their code is compiled only once.
 type Turn<'a> = model::Turn<'a, TwoPhase>;
 
 macro_rules! kinds {
@@ -270,14 +271,14 @@ kinds! {
     PaxosCommit Paxos PAXOS
 }
 
-/// Transactions on the same two registers that begin alternately at one and at the other, so that they
-/// conflict.
+/// Returns a transaction that writes two registers. Their order alternates with `count`, so that consecutive
+/// transactions start at different registers and conflict.
 const fn crossing(count: u8) -> Op {
     let first = count % 2;
     Op::Pair { a: Key(first), b: Key(1 - first), value: Value(count as u32) }
 }
 
-/// Passes effects on to the simulator of one kind.
+/// Moves effects from the shared implementation into the effects of protocol `P`.
 fn forward<P: Protocol<Message = Message, Timer = Timer, Durable = Durable>>(
     mut own: Effects<TwoPhase>,
     out: &mut Effects<P>,

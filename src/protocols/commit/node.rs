@@ -1,4 +1,4 @@
-//! A node: the table that assigns inputs to its roles, and the steps that concern several roles.
+//! Dispatches a node's inputs to its roles, and handles the steps that involve several roles.
 
 use super::config::Kind;
 use super::coordinator::Decided;
@@ -15,7 +15,7 @@ use crate::model::{
     NodeSet, Packed, TransactionStage, WritePath,
 };
 
-/// A node. Its roles run side by side.
+/// A node of a commit protocol, which can have several roles at once.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Node {
     pub(super) site: Site,
@@ -94,8 +94,8 @@ impl Node {
         self.maybe_conclude(turn, decided);
     }
 
-    /// Carries out a decision of the coordinator, if it has made one. Three phases have no coordinator's log,
-    /// so the manager on this node writes the outcome before it is told.
+    /// Carries out the coordinator's decision, if any. 3PC has no coordinator log, so the local manager persists
+    /// the outcome before it is announced.
     fn maybe_conclude(&mut self, turn: &mut Turn<'_>, decided: Option<Decided>) {
         let Self { site, manager, roles } = self;
         let Some(decided @ Decided { tx, commit, .. }) = decided else { return };
@@ -105,8 +105,7 @@ impl Node {
         roles.coordinator.announce(site, turn, decided);
     }
 
-    /// The doubt timer has run out. In three phases, this node may end transactions in place of their
-    /// coordinator.
+    /// Handles the in-doubt timeout. In 3PC, this node may take over transactions from their coordinator.
     fn on_doubt(&mut self, turn: &mut Turn<'_>) {
         let Self { site, manager, roles } = self;
         let doubts = manager.on_doubt(site, roles, turn);
@@ -131,16 +130,16 @@ impl Node {
         }
     }
 
-    /// Three phases: another node stands in for the coordinator. A coordinator on this node gives way before
-    /// the node tells its state.
+    /// Handles a state query from a node that is taking over in 3PC. Any local coordinator yields before the node
+    /// reports its state.
     fn on_poll(&mut self, turn: &mut Turn<'_>, from: NodeId, tx: Ballot) {
         let decided = self.roles.coordinator.give_way(&mut self.site, turn, tx);
         self.maybe_conclude(turn, decided);
         self.roles.termination.on_poll(&self.site, turn, &self.roles.coordinator, from, tx);
     }
 
-    /// Paxos: the leader counts an acceptance first. The manager counts it, too, unless the leader has found
-    /// the outcome.
+    /// Passes a Paxos Commit acceptance to the leader role, and then to the manager unless the leader has
+    /// determined the outcome.
     fn on_accepted(&mut self, turn: &mut Turn<'_>, from: NodeId, answer: &Accepted) {
         let Self { site, manager, roles } = self;
         let Accepted { tx, ballot, .. } = *answer;
@@ -180,7 +179,7 @@ impl Node {
         }
     }
 
-    /// Three phases: whether this node is taking over from the first coordinator, or has done so.
+    /// Returns whether this node is taking over, or has taken over, from the initial 3PC coordinator.
     pub(super) fn stands_in(&self, config: &Config) -> bool {
         let Self { site, manager, roles } = self;
         let is_asking = site.disk.prepared.iter().any(|known| roles.termination.ends(known.id));

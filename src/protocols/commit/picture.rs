@@ -1,5 +1,5 @@
-//! The picture of atomic commit: participants, and their coordinator or the acceptors, each with its step in the
-//! protocol, its register and its lock.
+//! The atomic commit diagram. It shows each participant's stage, register and lock, and the coordinator or the
+//! acceptors.
 
 use super::config::Kind;
 use super::node::Node;
@@ -74,7 +74,7 @@ pub(super) fn card(node: &Node, config: &Config, card: &mut Card) {
                 false => Chip::of(*manager).worded(text!("{0} ✕")).refused(),
             })
         });
-        // An acceptor forgets the votes when it learns the outcome, but a commit tells what they were.
+        // An acceptor discards the votes when it learns the outcome, but a commit implies that all were yes.
         let committed = node.site.last.filter(|(_, commit)| *commit && disk.polls.is_empty());
         let unanimous = committed.map(|(tx, _)| Chip::epoch(tx).worded(text!("all ✓")));
         card.row(text!("votes"), votes.chain(unanimous));

@@ -1,4 +1,4 @@
-//! The roles that run beside the manager on a node.
+//! A node's roles other than the resource manager.
 
 use super::acceptor::Acceptor;
 use super::coordinator::Coordinator;
@@ -7,8 +7,8 @@ use super::termination::Termination;
 use super::{Durable, Turn};
 use crate::model::{Ballot, LocalTime};
 
-/// All roles of a node but its manager. The manager takes them as one argument: when it settles a
-/// transaction, a vote that waited for the lock may settle another, and each outcome concerns these roles.
+/// A node's roles other than the resource manager. The manager takes them as one argument, because finishing one
+/// transaction can release locks and so finish another, and every outcome affects these roles.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Roles {
     pub(super) coordinator: Coordinator,
@@ -27,15 +27,15 @@ impl Roles {
         }
     }
 
-    /// Forgets a transaction that is settled. The coordinator closes its transactions separately, together
-    /// with its timer.
+    /// Discards the state of a finished transaction. The coordinator does this separately, because it must also
+    /// update its timer.
     pub(super) fn forget(&mut self, tx: Ballot) {
         self.termination.forget(tx);
         self.acceptor.forget(tx);
         self.leader.forget(tx);
     }
 
-    /// Paxos: lets the acceptor's timer run for the transaction whose turn it is.
+    /// Updates the Paxos Commit acceptor's retry timer for its next undecided transaction.
     pub(super) fn watch(&mut self, turn: &mut Turn<'_>) {
         self.acceptor.watch(turn, &self.leader);
     }

@@ -1,4 +1,4 @@
-//! The rounds of the three commit protocols, and the words for them in a sequence diagram.
+//! The rounds of the three commit protocols and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
 use crate::model::rounds::{Needs, RoundKind, RoundTable};
@@ -76,7 +76,7 @@ pub(super) const PAXOS: RoundTable = RoundTable {
     notes: &[],
 };
 
-/// The notes that the three protocols share.
+/// The sequence diagram annotations that the three protocols share.
 pub(super) const NOTES: RoundTable = RoundTable {
     kinds: &[],
     notes: &[

@@ -1,4 +1,4 @@
-//! The state that all roles of a node share, and the ways to tell an outcome.
+//! The state that all roles of a node share, and methods that announce a transaction's outcome.
 
 use super::messages::Decision;
 use super::{Deal, Durable, Turn};
@@ -9,26 +9,27 @@ use crate::model::{Ballot, NodeId, NodeSet};
 pub(super) struct Site {
     pub(super) me: NodeId,
     pub(super) disk: Durable,
-    /// The outcome that the node learned last.
+    /// The most recently finished transaction, and whether it committed.
     pub(super) last: Option<(Ballot, bool)>,
-    /// The transactions for which the last step relied on the suspicion that a node has failed.
+    /// The IDs of the transactions for which this node, while handling its last input, acted on the suspicion that
+    /// another node has failed.
     pub(super) suspected: Vec<Ballot>,
 }
 
 impl Site {
-    /// Tells an outcome.
+    /// Sends a transaction's outcome to the nodes in `to`.
     pub(super) fn tell(&self, turn: &mut Turn<'_>, to: NodeSet, tx: Ballot, commit: bool) {
         let era = self.disk.era;
         turn.tell(to, Decision { tx, commit, era, aside: false });
     }
 
-    /// Paxos: tells an outcome to the parties, and to all acceptors.
+    /// Sends a Paxos Commit outcome to the other participants and acceptors.
     pub(super) fn tell_all(&self, turn: &mut Turn<'_>, parties: NodeSet, tx: Ballot, commit: bool) {
         self.tell(turn, parties.minus(NodeSet::only(self.me)), tx, commit);
         self.tell_aside(turn, parties, tx, commit);
     }
 
-    /// Paxos: tells an outcome to the acceptors that are no parties, so that they stop watching the
+    /// Sends a Paxos Commit outcome to the acceptors that are not participants, so that they stop tracking the
     /// transaction.
     pub(super) fn tell_aside(&self, turn: &mut Turn<'_>, parties: NodeSet, tx: Ballot, commit: bool) {
         let era = self.disk.era;
@@ -36,7 +37,7 @@ impl Site {
         turn.tell(acceptors, Decision { tx, commit, era, aside: true });
     }
 
-    /// All other nodes that may know of a transaction.
+    /// Returns a transaction's participants and coordinator, excluding this node.
     pub(super) fn others(&self, deal: Deal) -> NodeSet {
         deal.parties.or(NodeSet::only(deal.coordinator)).minus(NodeSet::only(self.me))
     }

@@ -1,11 +1,11 @@
-//! The fixed properties of the three protocols: their phases, roles, timers and settings, and their names.
+//! Declares the three commit protocols' phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why, rounds};
 use crate::model::declare::{choices, number, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, Flaw, MeetRule, PhaseWord, Source, Spec};
 use crate::papers;
 
-/// The fixed properties of two-phase commit.
+/// The static description of two-phase commit.
 pub(super) const TWO_PHASE: &Spec = &Spec {
     id: "two-phase-commit",
     name: text!("two-phase.name", "Two-phase commit"),
@@ -42,7 +42,7 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
     rounds: &[&rounds::TWO_PHASE, &rounds::NOTES],
 };
 
-/// The fixed properties of three-phase commit.
+/// The static description of three-phase commit.
 pub(super) const THREE_PHASE: &Spec = &Spec {
     id: "three-phase-commit",
     name: text!("three-phase.name", "Three-phase commit"),
@@ -79,7 +79,7 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
     rounds: &[&rounds::THREE_PHASE, &rounds::NOTES],
 };
 
-/// The fixed properties of Paxos Commit.
+/// The static description of Paxos Commit.
 pub(super) const PAXOS: &Spec = &Spec {
     id: "paxos-commit",
     name: text!("paxos.name", "Paxos Commit"),
@@ -129,7 +129,7 @@ const MOHAN: Source = Source {
 };
 const SKEEN: Source = Source { by: "D. Skeen", title: "Nonblocking Commit Protocols, SIGMOD", year: 1981 };
 
-/// The only phase of two and three phases, in which all parties have to agree.
+/// The index of the only quorum phase in 2PC and 3PC, which requires all participants.
 pub const ALL: usize = 0;
 const UNANIMOUS: &[PhaseWord] = &[PhaseWord { id: "all", name: text!("phase.all", "Commit") }];
 
@@ -211,9 +211,9 @@ settings! {
     pub const NO_VOTERS = ("no_voters", "Nodes voting no", Switch, number(0..=101, 0));
 }
 
-/// The flaw of a participant that aborts after it has voted yes.
+/// The ID of the flaw in which a participant aborts after voting yes.
 pub const ABORTS_AFTER_YES: &str = "aborts-after-yes";
-/// The flaw of a coordinator or acceptor that tells the outcome before its log is on disk.
+/// The ID of the flaw in which a coordinator or acceptor announces a result before persisting it.
 pub const DECIDES_BEFORE_LOG: &str = "decides-before-log";
-/// The flaw of a participant that gets no answer and asks a second coordinator.
+/// The ID of the flaw in which a participant that gets no reply asks a second coordinator.
 pub const ASKS_ANOTHER: &str = "asks-another";

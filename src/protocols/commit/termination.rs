@@ -1,10 +1,9 @@
-//! Three phases: how a transaction ends when its coordinator is silent (Skeen §6).
+//! 3PC's termination protocol, which finishes a transaction whose coordinator is unresponsive (Skeen §6).
 //!
-//! The managers stand in for the coordinator one after another, in a fixed order: the later a manager comes
-//! in this order, the longer it waits in silence before it acts. It then asks all others for their states and
-//! gives them time to answer. It commits if one of them knows the commit, or knows that all have voted yes,
-//! and aborts otherwise. That depends on time: it is correct only if a node that does not answer has stopped
-//! for good.
+//! The managers take over in a fixed order, with longer timeouts for later managers. The manager that takes over
+//! asks all the others for their states and waits for replies. It commits if any node has committed or
+//! pre-committed, and aborts otherwise. This relies on timing, because it is correct only if a node that does not
+//! reply has stopped permanently.
 
 use super::coordinator::Coordinator;
 use super::manager::Manager;
@@ -13,7 +12,7 @@ use super::site::Site;
 use super::{Deal, Durable, Reached, Turn, Why, Write};
 use crate::model::{Ballot, LocalTime, NodeId, Span, Transaction, TransactionStage};
 
-/// How long this node has heard nothing about its transactions in doubt.
+/// A node's state in 3PC's termination protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Termination {
     /// When the node last heard of each transaction.
@@ -21,11 +20,11 @@ pub(super) struct Termination {
     /// Transactions that were in doubt when the node restarted. It may have missed messages about them, and
     /// ends them only if all the others answer.
     missed: Vec<Ballot>,
-    /// The transactions that this node is ending.
+    /// The pending state queries for the transactions that this node is taking over.
     polls: Vec<Poll>,
 }
 
-/// The question to all others for their states.
+/// A query for the other nodes' states in a transaction, with the replies so far.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Poll {
     tx: Ballot,
@@ -33,12 +32,12 @@ struct Poll {
     answers: Vec<(NodeId, Reached)>,
 }
 
-/// The way in which a manager that stands in for the coordinator ends a transaction.
+/// How a manager that has taken over from the coordinator finishes a transaction.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Verdict {
-    /// The outcome is certain, and is told at once: whether it is a commit.
+    /// The outcome is decided (`true` for commit) and can be announced immediately.
     Over(bool),
-    /// All have voted yes. This node goes on as the coordinator, from the precommit phase.
+    /// All managers have voted yes. This node continues as the coordinator from the pre-commit phase.
     LeadOn,
 }
 
@@ -48,7 +47,7 @@ impl Termination {
         Self { news: missed.iter().map(|tx| (*tx, now)).collect(), missed, polls: Vec::new() }
     }
 
-    /// Notes that the node has heard of a transaction.
+    /// Records when the node last heard about a transaction.
     pub(super) fn news(&mut self, tx: Ballot, now: LocalTime) {
         self.news.retain(|(known, _)| *known != tx);
         self.news.push((tx, now));
@@ -91,9 +90,9 @@ impl Termination {
         turn.send(from, PreAck { tx });
     }
 
-    /// The doubt timer of three phases has run out. Each manager in doubt asks for the outcome; a manager
-    /// that has waited long enough for its place in the order ends the transaction. `open` is the number of
-    /// transactions that were in doubt when the timer ran out.
+    /// Handles the in-doubt timeout for one transaction. The manager asks for the outcome, or takes over if it has
+    /// waited long enough for its rank. `open` is the number of transactions that were in doubt when the timer
+    /// fired.
     pub(super) fn on_doubt(
         &mut self,
         site: &mut Site,
@@ -105,8 +104,8 @@ impl Termination {
         let (tx, deal) = (known.id, Deal::from(*known));
         let rank = known.parties.iter().take_while(|node| *node != site.me).count() as u64;
         let silence = self.silence(tx, turn.now);
-        // Each place in the order adds three times the wait, so that the manager before has time to ask,
-        // to get answers, and to tell the outcome.
+        // Each rank waits three more timeouts, so that the previous manager has time to send its query, collect
+        // replies and announce the outcome.
         let patience = Span(turn.config.doubt.most.0.saturating_mul(1 + 3 * rank));
         let others = site.others(deal);
         if let Some(place) = self.polls.iter().position(|poll| poll.tx == tx) {
@@ -138,7 +137,7 @@ impl Termination {
         None
     }
 
-    /// The time for answers is over: ends a transaction by the states that are known.
+    /// Decides a transaction from the reported states, once the wait for replies has ended.
     fn end(
         &mut self,
         site: &mut Site,

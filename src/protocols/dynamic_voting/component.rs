@@ -1,30 +1,31 @@
-//! Components, and the rule by which one of them is primary.
+//! Components (groups of connected nodes), and the quorum rule that decides which one is primary.
 
 use super::{Flaws, Set};
 use crate::model::{Ballot, NodeId, NodeSet, Setup, Weight};
 use crate::quorum::Rule;
 use std::collections::BTreeMap;
 
-/// A primary component, or an attempt to form one.
+/// A group of connected nodes that has become, or has attempted to become, the primary component (the group that
+/// serves clients).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Component {
-    /// Its epoch. The whole cluster is the primary component of epoch zero.
+    /// The component's epoch. In epoch zero, the whole cluster is the primary component.
     pub(super) epoch: Ballot,
     pub(super) members: NodeSet,
-    /// The members that are known to have left it cleanly.
+    /// The members that are known to have shut down cleanly.
     pub(super) left: NodeSet,
 }
 
-/// The components that a node has to count by.
+/// The earlier components of which a new primary component must contain a quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// The last primary component that it has formed.
+    /// The last primary component that the node has formed.
     pub(super) last: Component,
-    /// Its attempts since then, oldest first. Other members may have formed any of them.
+    /// The node's later attempts to form a component, oldest first. Any of them may have succeeded at other members.
     pub(super) attempts: Vec<Component>,
 }
 
-/// The votes that some nodes have of a component, without those of members that have left.
+/// The votes that a set of nodes holds out of a component's total, excluding members that have left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Count {
     pub(super) votes: Weight,
@@ -34,11 +35,11 @@ pub struct Count {
 /// The reason that a component is not primary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Lack {
-    /// It has no majority of the last primary component.
+    /// The component lacks a majority of the last primary component.
     Votes(Count),
-    /// It has no majority of an attempt that may have been formed.
+    /// The component lacks a majority of an earlier attempt that may have succeeded.
     VotesOfAttempt(Count),
-    /// Only arbiters link it to the last primary component.
+    /// The component shares only arbiters with the last primary component, so it lacks the latest data.
     Data,
 }
 
@@ -52,7 +53,7 @@ pub(super) struct Electorate {
 }
 
 impl Component {
-    /// The members that have not left.
+    /// Returns the component's members, excluding those that have shut down cleanly.
     pub(super) const fn staying(&self) -> NodeSet {
         self.members.minus(self.left)
     }
@@ -63,13 +64,13 @@ impl History {
         std::iter::once(&self.last).chain(&self.attempts)
     }
 
-    /// The last attempt, or else the last primary component.
+    /// Returns the most recent component that the node attempted to form, or its last primary component if there is
+    /// no later attempt.
     pub(super) fn latest(&self) -> &Component {
         self.attempts.last().unwrap_or(&self.last)
     }
 
-    /// What the members of a new component know together: the latest primary component, and the later
-    /// attempts that may have been formed.
+    /// Merges the members' histories into the latest primary component and the later attempts that may have succeeded.
     pub(super) fn merged(reports: &BTreeMap<NodeId, &Self>) -> Self {
         let formed = reports.values().map(|history| history.last.epoch).max().unwrap_or_default();
         // Each component, with the nodes that have a record of it.
@@ -82,7 +83,8 @@ impl History {
             }
         }
         let last = known.remove(&formed).map(|(last, _)| last).unwrap_or_default();
-        // A member that reports without an attempt will never record it, so nobody can form that one.
+        // If a member of an attempt reports no record of it, that member will never record it, so the attempt
+        // cannot succeed.
         let present: NodeSet = reports.keys().copied().collect();
         let open =
             known.into_values().filter(|(attempt, witnesses)| attempt.members.and(present) == *witnesses);
@@ -100,7 +102,7 @@ impl Electorate {
         }
     }
 
-    /// The same with the weights of another rule.
+    /// Returns a copy that uses the weights of `rule`.
     pub(super) fn under(&self, rule: &Rule) -> Self {
         Self { rule: rule.clone(), ..*self }
     }
@@ -109,7 +111,7 @@ impl Electorate {
         NodeSet::full(self.rule.nodes())
     }
 
-    /// The nodes that are no arbiters.
+    /// Returns the nodes that are not arbiters.
     pub(super) fn with_data(&self) -> NodeSet {
         self.all().minus(self.arbiters)
     }
@@ -122,14 +124,16 @@ impl Electorate {
         self.rule.weight(nodes)
     }
 
-    /// The votes that the nodes `present` have of a component.
+    /// Counts the votes of the earlier component `base` that the nodes in `present` hold, and that component's
+    /// total votes.
     pub(super) fn count(&self, base: &Component, present: NodeSet) -> Count {
-        // Nodes that left and are all back again stand for the whole component.
+        // If all members have returned, those that had left count again.
         let counted = if self.is_whole(base, present) { base.members } else { base.staying() };
         Count { votes: self.weight(counted.and(present)), total: self.weight(counted) }
     }
 
-    /// Whether the nodes `present` may succeed a component. Any two sets that may share a node.
+    /// Returns whether the nodes in `present` are a quorum of `base`, and may therefore succeed it. Any two such
+    /// quorums overlap.
     pub(super) fn is_quorum(&self, base: &Component, present: NodeSet) -> bool {
         let Count { votes, total } = self.count(base, present);
         let lowest = self.voters(base.staying()).iter().next();
@@ -138,7 +142,7 @@ impl Electorate {
         votes + votes > total || votes + votes == total && wins_tie || self.is_whole(base, present)
     }
 
-    /// The number of a component's first voters that win a tie for their side.
+    /// Returns how many of a component's lowest-numbered voters can break a tie in favour of their side.
     pub(super) fn tie_breakers(&self) -> usize {
         if self.half_is_enough { self.all().len() } else { self.tie_breaker.into() }
     }

@@ -1,8 +1,8 @@
 //! The failure detector, and the choice of a leader.
 //!
-//! Each node *backs* one node with data that it is in touch with, and a node that backs itself proposes its
-//! backers as a component. Where only some links are cut, nodes disagree about who is there. They then back
-//! the highest [`Bid`], so that two leaders do not take the nodes between them from each other for ever.
+//! Each node supports one reachable data node as leader, and a node that supports itself proposes its supporters as
+//! a component. In a partial partition, nodes disagree about who is reachable. They then support the node with the
+//! highest [`LeaderBid`], so that two leaders do not compete forever for the nodes that both can reach.
 //!
 //! Time is counted in heartbeats, so a node that was paused does not suspect all others when it wakes.
 
@@ -12,43 +12,47 @@ use super::messages::{Beat, Progress};
 use crate::model::{Ballot, NodeId, NodeSet, Weight};
 use std::cmp::Reverse;
 
-/// The heartbeats in which nodes notice the same change and tell each other. A disagreement that lasts so
-/// long is real.
+/// The number of heartbeat intervals that nodes need to notice a change and inform each other. A disagreement that
+/// lasts this long is not transient.
 pub(super) const SETTLING_BEATS: u8 = 3;
 
-/// A node's fitness as a leader; the greater the better.
+/// A node's suitability as leader. The highest bid wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bid {
-    /// Whether the nodes that it is in touch with seem to be enough for a primary component.
+    /// Whether the reachable nodes appear sufficient for a primary component.
     is_viable: bool,
-    /// Their votes.
+    /// The total votes of the reachable nodes.
     weight: Weight,
-    /// Their number.
+    /// The number of reachable nodes.
     nodes: u8,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Peer {
-    /// The node's own heartbeats since it heard from the peer.
+    /// The number of heartbeat intervals since the peer was last heard from.
     silence: u32,
-    /// `None` in a new cluster, whose nodes assume that all are there and back the first.
+    /// The peer's last heartbeat. It is `None` in a new cluster, where every peer is assumed to be up and to
+    /// support the first node.
     beat: Option<Beat>,
 }
 
-/// What a node believes about the others.
+/// Tracks which peers are reachable and which leader this node supports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Detector {
     me: NodeId,
-    /// By node; `None` for the node itself and for those that it suspects.
+    /// The state of each peer by node index, or `None` for this node and for suspected nodes.
     peers: Vec<Option<Peer>>,
     backs: Option<NodeId>,
-    /// The heartbeats for which another node has had a higher bid than the backed one.
+    /// The number of consecutive heartbeat intervals in which another node has been a better leader candidate than
+    /// the one that this node supports.
     outbid_beats: u8,
-    /// The heartbeats since the nodes in touch or the backers changed, up to [`SETTLING_BEATS`].
+    /// The number of heartbeat intervals since the reachable nodes or the supporters changed, capped at
+    /// [`SETTLING_HEARTBEATS`].
     steady_beats: u8,
-    /// The heartbeats after a restart in which the node still listens before it proposes anything.
+    /// The number of heartbeat intervals that a restarted node must still wait before proposing a component.
     listening_beats: u8,
-    /// The latest primary component that it has heard of. It serves for bids only.
+    /// The latest primary component that the node has heard of. It is used only to rate this node's suitability as
+    /// leader.
     rumoured: Component,
 }
 
@@ -76,7 +80,7 @@ impl Detector {
         self.backs
     }
 
-    /// The nodes that this one hears and that hear it, itself included.
+    /// Returns this node and the peers with which it can communicate in both directions.
     pub(super) fn reach(&self) -> NodeSet {
         self.with_peers(|beat| beat.hears.contains(self.me))
     }
@@ -86,14 +90,14 @@ impl Detector {
         self.peers.get(node.index())?.as_ref()?.beat.as_ref()
     }
 
-    /// The node's own heartbeat.
+    /// Builds this node's heartbeat message.
     pub(super) fn beat(&self, config: &Config, epoch: Ballot, progress: Progress) -> Beat {
         let (hears, bid) = (self.with_peers(|_| true), self.bid(config));
         Beat { epoch, progress, hears, backs: self.backs, bid, primary: self.rumoured }
     }
 
-    /// The component that this node should lead; `None` if it backs another, or its backers are still
-    /// changing.
+    /// Returns the members of the component that this node should lead, or `None` if it supports another node or
+    /// its supporters are still changing.
     pub(super) fn proposal(&self) -> Option<NodeSet> {
         if self.backs != Some(self.me) || self.listening_beats > 0 {
             return None;
@@ -113,7 +117,7 @@ impl Detector {
         nodes.iter().filter_map(|node| Some(self.beat_of(node)?.epoch)).max().unwrap_or_default()
     }
 
-    /// Records a heartbeat. Returns whether it says anything new.
+    /// Records a heartbeat, and returns whether it differs from the peer's previous one.
     pub(super) fn hear(&mut self, config: &Config, from: NodeId, beat: Beat) -> bool {
         if let Some(Some(peer)) = self.peers.get_mut(from.index())
             && peer.beat.as_ref() == Some(&beat)
@@ -134,12 +138,12 @@ impl Detector {
         }
     }
 
-    /// Takes a node for gone, until it is heard again.
+    /// Treats a node as unreachable until its next heartbeat arrives.
     pub(super) fn forget(&mut self, config: &Config, node: NodeId) {
         self.set_peer(config, node, None);
     }
 
-    /// Lets the time of a heartbeat pass. Returns the nodes that are newly suspected.
+    /// Advances by one heartbeat interval and returns the newly suspected nodes.
     pub(super) fn tick(&mut self, config: &Config) -> NodeSet {
         self.listening_beats = self.listening_beats.saturating_sub(1);
         self.steady_beats = SETTLING_BEATS.min(self.steady_beats + 1);
@@ -167,7 +171,8 @@ impl Detector {
         self.replace_lost(config);
     }
 
-    /// Backs the first candidate if the backed one is gone. Right after a failure the bids are out of date.
+    /// Supports the lowest-numbered candidate if the supported leader is unreachable. Bids are ignored, because
+    /// they are stale right after a failure.
     fn replace_lost(&mut self, config: &Config) {
         let candidates = self.reach().and(config.electorate.with_data());
         if !self.backs.is_some_and(|node| candidates.contains(node)) {
@@ -197,7 +202,7 @@ impl Detector {
         self.with_peers(|beat| beat.backs == Some(self.me))
     }
 
-    /// This node, and those that it hears and whose last heartbeat fits.
+    /// Returns this node and the unsuspected peers whose last heartbeat, if any, matches the predicate.
     fn with_peers(&self, fits: impl Fn(&Beat) -> bool) -> NodeSet {
         let peers = NodeId::all(self.peers.len()).zip(&self.peers);
         let fitting =

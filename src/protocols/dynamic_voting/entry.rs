@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for dynamic voting: its guarantees, its checked properties and the scenarios that
+//! demonstrate them.
 
 use super::component::Electorate;
 use super::detector::SETTLING_BEATS;
@@ -56,8 +57,7 @@ impl Listed for DynamicVoting {
         },
         goals: |setup| {
             let (set, electorate) = (Set::of(setup.settings), Electorate::of(setup));
-            // A failure is noticed, the nodes settle on a leader and it on its backers, and lost messages are
-            // repeated.
+            // Allow time to detect a failure, agree on a leader and its supporters, and resend lost messages.
             let beats = u64::from(set.silent_beats_max()) + 5 * u64::from(SETTLING_BEATS);
             let patience = Span(beats * set.heartbeat.0);
             Goals {

@@ -1,4 +1,4 @@
-//! The conditions on a single node that hold after every step.
+//! The invariants of a single node, which hold after every step.
 
 use super::component::Component;
 use super::leader::Phase;
@@ -6,7 +6,7 @@ use super::store::Durable;
 use super::{Config, DynamicVoting, Flaws, Stage};
 
 impl DynamicVoting {
-    /// The conditions that hold whatever the others send. Panics if one does not, which is a bug in this module.
+    /// Asserts the invariants that hold regardless of what other nodes send. A panic indicates a bug in this module.
     pub(super) fn invariants(&self) {
         let (me, Durable { joined, history, log_epoch, .. }) = (self.detector.me(), &self.store.disk);
         assert!(
@@ -43,8 +43,8 @@ impl DynamicVoting {
         }
     }
 
-    /// The conditions that also rest on the other nodes. The protocol tolerates no liar, and a node cannot tell one, so
-    /// only tests without liars check them.
+    /// Asserts the invariants that require the other nodes to be honest. The protocol can neither tolerate nor
+    /// detect Byzantine nodes, so only tests without them call this.
     pub(super) fn invariants_among_honest(&self, config: &Config) {
         let (log, commit) = (&self.store.disk.log, self.store.commit);
         // Every flaw allows two primary components, and the log of one then replaces that of the other.

@@ -1,7 +1,7 @@
 //! The leader: finds out whether its component is primary, forms it, and orders the clients' requests.
 //!
-//! It is a member too, and sends itself the same messages as the others. So its own answers wait for its
-//! disk.
+//! The leader is also a member and sends itself the same messages as the others, so its own replies wait for its
+//! disk too.
 
 use super::component::{Count, History, Lack};
 use super::detector::{Detector, SETTLING_BEATS};
@@ -11,7 +11,7 @@ use super::{Config, DynamicVoting, Seat, Stage, Turn, Why};
 use crate::model::{Ballot, Command, Entry, Index, Log, NodeId, NodeSet, Outcome, RequestId};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The most entries in a `Replicate`.
+/// The maximum number of entries in a `Replicate` message.
 const ENTRIES_MAX: usize = 64;
 
 /// The state of a leader.
@@ -20,7 +20,8 @@ pub(super) struct Leader {
     pub(super) epoch: Ballot,
     pub(super) members: NodeSet,
     pub(super) phase: Phase,
-    /// The heartbeats since the phase began, up to [`SETTLING_BEATS`].
+    /// The number of heartbeat intervals since the leader entered its current phase of forming a component, capped
+    /// at [`SETTLING_HEARTBEATS`].
     age_beats: u8,
 }
 
@@ -29,25 +30,26 @@ pub(super) enum Phase {
     Gathering(BTreeMap<NodeId, Report>),
     Refused {
         lack: Lack,
-        /// The weights that were counted.
+        /// The node weights when the leader found that its component cannot be primary. If they change, the leader
+        /// tries again.
         weights: Vec<u8>,
     },
     Attempting {
         count: Count,
-        /// The log that the component begins with.
+        /// The newest log among the members, which becomes the new primary component's initial log.
         log: Log,
-        /// The members that have not attempted yet, each with the index up to which its log is committed.
+        /// The members that have not yet recorded the attempt, each with its commit index.
         missing: BTreeMap<NodeId, Index>,
     },
     Serving {
-        /// The members that have formed the component.
+        /// The replication progress of each member that has confirmed the new primary component.
         confirmed: BTreeMap<NodeId, Confirmed>,
-        /// The requests to answer, in the order of the log.
+        /// The unanswered client requests, each with the index of its log entry, in log order.
         waiting: VecDeque<(Index, RequestId)>,
     },
 }
 
-/// How far a member has stored the log, and applied it.
+/// A member's last stored index and commit index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Confirmed {
     upto: Index,
@@ -142,13 +144,13 @@ impl Leader {
         let known = confirmed.entry(from).or_default();
         *known = Confirmed { upto: known.upto.max(stored.upto), commit: known.commit.max(stored.commit) };
         turn.because(Why::CountStored { from, upto: known.upto });
-        // Otherwise the member has been sent each entry as it came.
+        // A member that is not behind has already been sent each entry as it was appended.
         let is_behind = before.is_none_or(|before| known.upto.since(before) as usize >= ENTRIES_MAX)
             && known.upto < store.disk.log.last_index();
         let with_data = turn.config.electorate.with_data();
         let stored_by = confirmed.iter().filter(|(node, _)| with_data.contains(**node));
         let everywhere = stored_by.map(|(_, known)| known.upto).min().unwrap_or_default();
-        // Arbiters must have formed the component too: it is they who tell a later one where the data is.
+        // Arbiters must have formed the component too, because they tell a later component which nodes have the data.
         if confirmed.len() == self.members.len() && everywhere > store.commit {
             turn.because(Why::Commit { upto: everywhere });
             while let Some(outcome) = store.apply_next(turn, everywhere) {
@@ -163,12 +165,13 @@ impl Leader {
         }
     }
 
-    /// Whether the component was refused under weights that an operator has edited since.
+    /// Returns whether an operator has changed the weights since this leader found that its component cannot be
+    /// primary.
     pub(super) fn is_outdated(&self, config: &Config) -> bool {
         matches!(&self.phase, Phase::Refused { weights, .. } if weights != config.electorate.weights())
     }
 
-    /// Repeats what the other members have not answered, and tells them what is committed.
+    /// Resends unanswered messages to the other members, and sends them the commit index.
     pub(super) fn resend(&mut self, store: &Store, detector: &Detector, turn: &mut Turn<'_>) {
         self.age_beats = SETTLING_BEATS.min(self.age_beats + 1);
         // Until then, the answers may still be on their way.
@@ -176,7 +179,7 @@ impl Leader {
         for to in self.members.minus(NodeSet::only(turn.me)).iter() {
             let is_due = match &self.phase {
                 Phase::Gathering(_) | Phase::Attempting { .. } => is_overdue,
-                // A refusal has no answer but the next heartbeat.
+                // A refusal is acknowledged only by the member's next heartbeat.
                 Phase::Refused { .. } => {
                     is_overdue && detector.beat_of(to).is_none_or(|beat| beat.progress != Progress::Settled)
                 }
@@ -194,7 +197,7 @@ impl Leader {
         self.members.iter().for_each(|to| self.prompt(store, turn, to));
     }
 
-    /// Sends a member the message of the present phase, if it needs one.
+    /// Sends a member the current phase's message, if it still needs it.
     fn prompt(&self, store: &Store, turn: &mut Turn<'_>, to: NodeId) {
         let Self { epoch, members, .. } = *self;
         let holds_data = turn.config.electorate.with_data().contains(to);
@@ -218,8 +221,8 @@ impl Leader {
     }
 }
 
-/// Decides from the reports of all members whether they may attempt a primary component. Returns their votes
-/// of the last one, and the end of the newest log.
+/// Decides from all members' reports whether they may attempt to form a primary component. Returns their votes in
+/// the last primary component and the suffix of the newest log.
 fn judge<'a>(
     config: &Config,
     members: NodeSet,
@@ -236,8 +239,8 @@ fn judge<'a>(
     if let Some(attempt) = missed.filter(|_| !config.flaws.forgets_attempt) {
         return Err(Lack::VotesOfAttempt(electorate.count(attempt, members)));
     }
-    // An attempt has committed nothing unless all its members have formed it, so a log of `last` or later has
-    // it all.
+    // An attempt commits nothing until all its members have formed it, so any log from the epoch of `last` or later
+    // has all committed entries.
     let current = reports
         .iter()
         .filter(|(node, report)| electorate.with_data().contains(**node) && report.log_epoch >= last.epoch);

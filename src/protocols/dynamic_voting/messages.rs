@@ -6,14 +6,14 @@ use super::store::Suffix;
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Entry, Fact, Forge, Forgery, Index, NodeId, NodeSet};
 
-/// How far a node is in the component of its epoch.
+/// A node's progress in joining the component of its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Progress {
-    /// It takes no part any more.
+    /// The node is no longer in the component.
     Outside,
-    /// It waits to hear whether the component is primary.
+    /// The node is waiting to learn whether the component is primary.
     Waiting,
-    /// It has heard that.
+    /// The node knows whether the component is primary.
     Settled,
 }
 
@@ -146,7 +146,7 @@ impl model::Message for Message {
     fn promises(&self) -> bool {
         match self {
             Self::Gather(_) | Self::Report(_) | Self::Attempted(_) | Self::Stored(_) | Self::Leave(_) => true,
-            // These rest on answers that have waited for the disks, the leader's own included.
+            // These messages follow from replies that have already waited for the disks, including the leader's own.
             Self::Refuse(_) | Self::Attempt(_) | Self::Form(_) | Self::Replicate(_) | Self::Beat(_) => false,
         }
     }

@@ -104,7 +104,7 @@ use why::Why;
 
 type Turn<'a> = model::Turn<'a, DynamicVoting>;
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     electorate: Electorate,
@@ -112,25 +112,25 @@ pub struct Config {
     flaws: Flaws,
 }
 
-/// A node.
+/// A node that runs dynamic voting.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DynamicVoting {
     store: Store,
     detector: Detector,
-    /// The node's part in the component of the epoch on its disk; `None` if it is in no component.
+    /// The node's membership in the component that it last joined, or `None` if it is in no component.
     seat: Option<Seat>,
-    /// The additional state of that component's leader, which is a member too.
+    /// The leader's additional state, if this node leads its component.
     leader: Option<Leader>,
 }
 
-/// A node's place in a component.
+/// The members of the node's current component, and how far its formation has progressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Seat {
     members: NodeSet,
     stage: Stage,
 }
 
-/// How far a component has come, as one of its members knows.
+/// How far the formation of a component has progressed, from one member's point of view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Stage {
     Reported,
@@ -239,7 +239,7 @@ impl Protocol for DynamicVoting {
 impl DynamicVoting {
     fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
         let epoch = message.epoch();
-        // Epochs are compared here. Only `Gather` begins one, and `Beat` and `Leave` belong to none.
+        // Epochs are compared here. Only `Gather` begins an epoch, and heartbeats and `Leave` are handled in any epoch.
         let seat = self.seat.filter(|_| epoch == self.store.disk.joined);
         let leader = self.leader.as_mut().filter(|_| seat.is_some());
         match (message, seat, leader) {
@@ -306,13 +306,14 @@ impl DynamicVoting {
         turn.because(Why::NoteLeft { node });
         turn.persist(&mut self.store.disk, Write::Left { epoch, node });
         self.detector.forget(turn.config, node);
-        // A component ends with a member's leaving, and one that was refused may have enough votes now.
+        // A component dissolves when a member leaves, and a refused component may now have enough votes.
         self.seat.take_if(|seat| seat.members.contains(node) || matches!(seat.stage, Stage::Refused(_)));
         self.leader.take_if(|_| self.seat.is_none());
         self.reconsider(turn);
     }
 
-    /// Leaves a component whose leader the node no longer backs, and begins a new one if that is its job.
+    /// Leaves the component if the node no longer supports its leader, and proposes a new component if this node
+    /// should lead one.
     fn reconsider(&mut self, turn: &mut Turn<'_>) {
         let joined = self.store.disk.joined;
         if self.seat.is_some() && self.detector.backs() != Some(joined.node()) {

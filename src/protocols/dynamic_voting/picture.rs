@@ -1,11 +1,11 @@
-//! The picture of dynamic voting: a ring of cards, each with the component that its node counts by.
+//! The dynamic voting diagram: a ring of cards, each showing its node's last primary component.
 
 use super::component::{Component, Count, Lack};
 use super::{Config, DynamicVoting, Stage};
 use crate::model::picture::{Card, Chip, Label, Layout, Logs};
 use crate::model::{Key, NodeSet};
 
-/// The most members that a card has room to name.
+/// The maximum number of members that a card lists by name.
 const NAMED_MAX: usize = 2;
 
 const LABELS: &[Label] = &[

@@ -1,4 +1,4 @@
-//! The rounds of dynamic voting, and the words for them in a sequence diagram.
+//! The rounds of dynamic voting and their labels in sequence diagrams.
 
 use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};
 

@@ -1,10 +1,10 @@
-//! The fixed properties of the protocol: its roles, timers, settings and flaws, and their names.
+//! Declares the protocol's roles, timers, settings and flaws, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, roles, settings, span, switch, timers};
 use crate::model::{ArgKind, Epoch, Source, Span, Spec};
 
-/// The fixed properties of dynamic voting.
+/// The static description of dynamic voting.
 pub(super) const SPEC: Spec = Spec {
     id: "dynamic-voting",
     name: text!("name", "Dynamic voting"),
@@ -26,7 +26,7 @@ pub(super) const SPEC: Spec = Spec {
         },
     ],
     epoch: Epoch { name: text!("epoch", "epoch"), kind: ArgKind::Ballot },
-    // No fixed threshold says what a quorum is.
+    // Quorums are not defined by a fixed threshold.
     phases: &[],
     must_meet: &[],
     roles: Office::WORDS,
@@ -84,7 +84,7 @@ flaws! {
 }
 
 impl Set {
-    /// The number of its own heartbeats for which a node bears another's silence.
+    /// Returns the number of heartbeat intervals for which a peer may be silent before it is suspected.
     pub(super) fn silent_beats_max(&self) -> u32 {
         self.suspect.0.div_ceil(self.heartbeat.0) as u32
     }

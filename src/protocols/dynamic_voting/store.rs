@@ -1,4 +1,4 @@
-//! The disk of a node, and the registers that its log leads to.
+//! A node's durable state, and the key-value state that results from applying its log.
 
 use super::Turn;
 use super::component::{Component, History};
@@ -12,7 +12,7 @@ pub struct Durable {
     /// The latest epoch that the node has joined.
     pub(super) joined: Ballot,
     pub(super) history: History,
-    /// The epoch of the attempt that the log comes from.
+    /// The epoch in which this node last adopted a leader's log while attempting to form a primary component.
     pub(super) log_epoch: Ballot,
     pub(super) log: Log,
 }
@@ -22,9 +22,9 @@ pub struct Durable {
 pub enum Write {
     /// The node joins an epoch.
     Join(Ballot),
-    /// Records an attempt to form that epoch's component and replaces the end of the log.
+    /// Records an attempt to form the joined epoch's component, and replaces the end of the log.
     Attempt { members: NodeSet, log: Suffix },
-    /// Its last attempt has become the primary component.
+    /// Records that the component that this node last attempted to form is now the primary component.
     Form,
     /// Entries are added to the end of the log.
     Append(Vec<Entry>),
@@ -39,18 +39,18 @@ pub struct Suffix {
     pub(super) entries: Vec<Entry>,
 }
 
-/// The disk, and the state after the committed entries.
+/// A node's durable state, and its state machine with all committed entries applied.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Store {
     pub(super) disk: Durable,
-    /// Whether the node is no arbiter.
+    /// Whether the node stores data, which arbiters do not.
     pub(super) holds_data: bool,
     pub(super) commit: Index,
     pub(super) kv: Kv,
 }
 
 impl Suffix {
-    /// At most `most` entries of a log.
+    /// Copies at most `max_entries` log entries that follow `prev_index`.
     pub(super) fn of(log: &Log, after: Index, most: usize) -> Self {
         let after = after.min(log.last_index());
         Self { after, entries: log.iter_from(after + 1).take(most).copied().collect() }
@@ -60,7 +60,7 @@ impl Suffix {
         self.after + self.entries.len() as u32
     }
 
-    /// Replaces the end of a log.
+    /// Replaces the end of `log` with this suffix.
     pub(super) fn install(&self, log: &mut Log) {
         if self.after < log.last_index() {
             log.truncate(self.after);

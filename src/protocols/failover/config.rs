@@ -1,4 +1,4 @@
-//! What is fixed for a run.
+//! The configuration of a run, shared by all failover systems.
 
 use crate::model::declare::{settings, switch};
 use crate::model::{NodeId, NodeSet, Op, Settings, Setup, Span, Value};
@@ -13,48 +13,50 @@ settings! {
 /// What a replica does with entries that its primary lacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Divergence {
-    /// It discards them.
+    /// The replica discards the divergent entries.
     Truncate,
-    /// It keeps them beside the log, as errant transactions.
+    /// The replica keeps the divergent entries outside its log, as errant transactions.
     Keep,
-    /// It does not notice them, as only offsets are compared.
+    /// The replica does not detect the divergence, because only offsets are compared.
     Overlook,
 }
 
-/// The way in which a system ships its log.
+/// The parameters of a system's log shipping.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Shipping {
     /// The time between the fetches of an idle replica.
     pub fetch: Span,
-    /// The least time between a primary's answers to them.
+    /// The minimum time between the primary's replies to an idle replica's fetches.
     pub ping: Span,
     /// Whether every entry is flushed when it is written.
     pub flushes: bool,
     pub divergence: Divergence,
-    /// Whether a fetch counts only in the primary's own epoch: a replica that fetched in another may have truncated since.
+    /// Whether the primary ignores fetches from other epochs, because their senders may have truncated their logs
+    /// since.
     pub checks_epoch: bool,
 }
 
-/// Everything fixed for a run of a system with the settings `S`.
+/// The configuration of a run. `S` is the system's settings type.
 #[derive(Clone, Debug)]
 pub struct Config<S> {
     pub(super) set: S,
-    /// The settings of the writes that have their own, by the value written.
+    /// The settings of writes that override the defaults, such as Kafka's `acks`. Each write is identified by the
+    /// value that it writes.
     overrides: BTreeMap<Value, S>,
-    /// The nodes that keep a log. They come first.
+    /// The nodes that store a log. They have the lowest IDs.
     pub(super) servers: NodeSet,
     /// The nodes that pick the primary.
     pub(super) controllers: NodeSet,
-    /// The first primary.
     pub(super) first: NodeId,
-    /// The priority of each server; the highest is promoted first, and 0 never.
+    /// The priority of each server. The highest is promoted first, and a server with priority 0 is never promoted.
     pub(super) priorities: Vec<u16>,
     pub(super) redirects: bool,
     pub(super) shipping: Shipping,
 }
 
 impl<S> Config<S> {
-    /// The configuration in which the last nodes are the controllers. At least one node is a server.
+    /// Creates a configuration in which the last `controllers` nodes are controllers. At least one node remains a
+    /// server.
     pub(super) fn new(
         setup: &Setup<'_>,
         read: fn(&Settings) -> S,
@@ -79,12 +81,12 @@ impl<S> Config<S> {
         }
     }
 
-    /// The settings that hold for an operation.
+    /// Returns the settings that apply to an operation.
     pub(super) fn set_for(&self, op: Op) -> &S {
         op.value().and_then(|value| self.overrides.get(&value)).unwrap_or(&self.set)
     }
 
-    /// The usual settings, and those of the writes that have their own.
+    /// Returns the run's settings, followed by all per-write overrides.
     pub(super) fn sets(&self) -> impl Iterator<Item = &S> {
         std::iter::once(&self.set).chain(self.overrides.values())
     }
@@ -94,7 +96,7 @@ impl<S> Config<S> {
         self.servers.iter().filter(|node| self.priorities[node.index()] > 0).collect()
     }
 
-    /// The servers other than this one.
+    /// Returns all servers except `node`.
     pub(super) const fn others(&self, node: NodeId) -> NodeSet {
         self.servers.minus(NodeSet::only(node))
     }

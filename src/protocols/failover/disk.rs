@@ -4,7 +4,7 @@ use crate::model::{Ballot, Durable, Entry, Index, Log, NodeId};
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// The part of a disk that only one system has. It is written whole, and flushed.
+/// The system-specific part of a node's durable state. It is always written as a whole and flushed.
 pub trait Record: Clone + Debug + Default + Eq + Hash + 'static {}
 
 impl<R: Clone + Debug + Default + Eq + Hash + 'static> Record for R {}
@@ -16,21 +16,21 @@ pub struct Disk<R> {
     pub(super) log: Log,
     /// Entries that the node has applied and its primary lacks.
     pub(super) errant: Vec<Entry>,
-    /// The end of the part of the log that survives a power cut.
+    /// The last log index that survives a power failure.
     pub(super) flushed: Index,
     /// The high watermark, as far as the node knows it.
     pub(super) watermark: Index,
     pub(super) record: R,
 }
 
-/// The place of a server in the cluster.
+/// A server's epoch, its primary and its connection to that primary.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Link {
-    /// The latest epoch that it has heard of.
+    /// The latest epoch that the server has seen.
     pub(super) epoch: Ballot,
     /// The primary, which may be the server itself; `None` before its first start.
     pub(super) primary: Option<NodeId>,
-    /// The number of its connection to that primary.
+    /// The sequence number of the server's connection to its primary.
     pub(super) connection: u64,
 }
 
@@ -41,9 +41,9 @@ pub enum Write<R> {
     Append(Vec<Entry>),
     /// The log is truncated after this index.
     Truncate(Index),
-    /// The entries after this index leave the log, and are errant.
+    /// The entries after this index move from the log to the errant transactions.
     SetAside(Index),
-    /// The errant entries join the log, in the present epoch.
+    /// Appends the node's errant transactions (entries that its former primary lacked) to its log in the current epoch.
     Readmit,
     Flush,
     Watermark(Index),

@@ -1,4 +1,4 @@
-//! What the four systems' entries in the catalogue share.
+//! Code shared by the catalogue entries of Redis, MySQL, Patroni and Kafka.
 
 pub(super) use crate::check::WRITES_KEPT;
 
@@ -20,7 +20,7 @@ pub(super) const fn details<P: Protocol>() -> Details {
     }
 }
 
-/// The goals of a system whose time-outs may keep a client waiting for so long.
+/// Returns the liveness and reachability properties of a system that may keep a client waiting for `deadline_us`.
 pub(super) fn goals(spec: &Spec, patience: u64) -> Goals {
     let ground = Ground { phases: &[], epoch: spec.epoch, torn: None };
     Goals {
@@ -33,13 +33,13 @@ pub(super) fn goals(spec: &Spec, patience: u64) -> Goals {
     }
 }
 
-/// Whether an operator gives this command in a run.
+/// Returns whether an operator issues the named command during the run.
 fn commands(spec: &Spec, plan: &Plan, name: &str) -> bool {
     let is_it = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if Some(*timer) == spec.timer(name));
     plan.interventions.iter().any(is_it)
 }
 
-/// What can lose a write under any settings, if this run has it.
+/// Describes any operator action or disk loss in this run that can lose a write regardless of the settings.
 pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     if commands(spec, plan, PROMOTE) {
         Some(text!("an operator promotes a node that may be missing writes"))
@@ -55,7 +55,7 @@ pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     }
 }
 
-/// Says that weights decide nothing, if they differ.
+/// Warns that weights have no effect, if any weight is not 1.
 pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
     let are_given = setup.rule.weights().iter().any(|weight| *weight != 1);
     are_given.then(|| {
@@ -63,7 +63,7 @@ pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
     })
 }
 
-/// Says that a setting asks for more nodes than there are, if it does.
+/// Warns if a setting requires more nodes than are available.
 pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Text) -> Option<Witness> {
     (asked as usize > there).then(|| Witness {
         args: vec![
@@ -76,14 +76,15 @@ pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Te
     })
 }
 
-/// Says that a system with a controller needs two nodes, if it has one.
+/// Warns if a system that needs a controller has fewer than two nodes.
 pub(super) fn too_few(setup: &Setup<'_>) -> Option<Witness> {
     let text = text!("The last node is the controller, so this system needs at least two nodes.");
     (setup.rule.nodes() < 2).then(|| Witness::plain(text))
 }
 
-/// Warns about a setting that the real system reads in seconds, if its number of milliseconds would be a usual number of
-/// seconds: a whole number up to four times the default. Timeouts that are scaled down 100 times are above that.
+/// Warns if a setting that the real system reads in seconds appears to have been given in milliseconds by mistake.
+/// The test is whether the value is a whole number of at most four times the default in seconds. Timeouts that are
+/// deliberately scaled down 100 times exceed that.
 pub(super) fn mistaken_unit(spec: &Spec, setup: &Setup<'_>, in_seconds: &[&'static str]) -> Option<Witness> {
     let defaults = Settings::defaults(spec.settings);
     in_seconds.iter().find_map(|setting| {

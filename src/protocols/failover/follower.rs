@@ -1,4 +1,4 @@
-//! A replica: it fetches, appends and truncates.
+//! The follower role, which fetches entries from the primary and appends to or truncates its own log.
 
 use super::System;
 use super::config::Divergence;
@@ -12,19 +12,20 @@ use crate::model::{Ballot, Index, LocalTime, NodeId, Span, Turn};
 pub(super) struct Follower {
     /// The time of the primary's last message.
     pub heard: Option<LocalTime>,
-    /// The time at which the connection was reset, if nothing has come since.
+    /// When the connection was reset, if no message has arrived since.
     closed: Option<LocalTime>,
 }
 
 impl Follower {
-    /// Notes a reset, and returns whether it is the first.
+    /// Records a connection reset, and returns whether the connection was still open.
     pub fn close(&mut self, now: LocalTime) -> bool {
         let is_first = self.closed.is_none();
         self.closed.get_or_insert(now);
         is_first
     }
 
-    /// The time for which it has known that its link is down, if it gives a silent primary `timeout`.
+    /// Returns how long the link has been known to be down, either through a reset or because the primary was
+    /// silent for `timeout`.
     pub fn down_for(&self, timeout: Span, now: LocalTime) -> Span {
         let since = self.heard.map(|heard| heard + timeout).into_iter().chain(self.closed).min();
         since.map_or(Span(0), |since| now - since)
@@ -32,7 +33,8 @@ impl Follower {
 }
 
 impl<R: Record> Replica<R> {
-    /// Opens a new connection, so that answers on earlier ones no longer count.
+    /// Opens a new replication connection to `primary` and sends the first fetch. Replies on earlier connections
+    /// are ignored from then on.
     pub fn connect<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>, primary: NodeId, epoch: Ballot) {
         let connection = self.disk.link.connection.max(self.incarnation) + 1;
         let link = Link { epoch: epoch.max(self.epoch()), primary: Some(primary), connection };

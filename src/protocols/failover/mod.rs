@@ -48,7 +48,7 @@
 //!
 //! Each system's folder names its sources.
 
-// The systems have translations of their own, so they are declared before those of this folder.
+// Each system has its own translations, so its module is declared before this folder's `translations!`.
 mod kafka;
 mod mysql;
 mod patroni;
@@ -77,7 +77,7 @@ pub use redis::Redis;
 
 use crate::model::{NodeId, Protocol, Turn};
 
-/// A system that is built on the shared mechanism.
+/// A database or broker that is modelled on top of the shared log shipping code.
 trait System:
     Protocol<
         Durable = disk::Disk<<Self as System>::Record>,
@@ -86,9 +86,9 @@ trait System:
         Timer: From<shipping::Timer>,
     >
 {
-    /// What its nodes keep on disk besides a log.
+    /// The durable state that the system's nodes store in addition to the log.
     type Record: disk::Record;
-    /// Its settings.
+    /// The system's settings.
     type Set;
 
     /// Panics if the node's state is inconsistent, which is a bug in this module. No fault or flaw may cause that.

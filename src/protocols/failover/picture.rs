@@ -1,4 +1,4 @@
-//! What the pictures of all four systems share: a ring of servers beside their logs.
+//! The part of the diagram that all four systems share: a ring of servers next to their logs.
 
 use super::config::Config;
 use super::replica::Replica;
@@ -10,20 +10,21 @@ const LABELS: &[Label] = &[
     Label::new("Fetch", text!("have {upto}")),
 ];
 
-/// The servers. A system adds the group of its controllers.
+/// Returns the layout of the servers, to which each system adds its controllers.
 pub(super) fn layout<S>(config: &Config<S>) -> Layout {
     let mut layout = Layout::default().labels(LABELS).group(Group::new(config.servers, Body::Server));
     layout.promotes = true;
     layout
 }
 
-/// The one row of a server.
+/// Adds the flushed index and the status row to a server's card.
 pub(super) fn state<R>(card: &mut Card, replica: &Replica<R>, chip: Option<Chip>) {
     card.flushed = Some(replica.disk.flushed);
     card.row(Text::same(""), chip);
 }
 
-/// The number of entries that a power cut would take, if there are any.
+/// Returns a diagram badge with the number of log entries that a power failure would lose, or `None` if all are
+/// flushed.
 pub(super) fn unflushed<R>(replica: &Replica<R>) -> Option<Chip> {
     let count = replica.disk.log.last_index().since(replica.disk.flushed);
     let words = if count == 1 { text!("{0} unflushed entry") } else { text!("{0} unflushed entries") };

@@ -1,4 +1,4 @@
-//! The primary: it appends, ships, counts the copies, and acknowledges.
+//! The primary role, which appends writes, ships them to replicas and acknowledges them once they have enough copies.
 
 use super::System;
 use super::config::Divergence;
@@ -8,44 +8,44 @@ use super::shipping::{Diverged, Fetch, Shared, Ship, Timer};
 use crate::model::{Command, Entry, EntryId, Index, LocalTime, NodeId, NodeSet, Outcome, Span, Turn};
 use std::collections::BTreeMap;
 
-/// The most entries of one message.
+/// The maximum number of entries in one message.
 const BATCH: usize = 64;
 
 /// The state that only a primary has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Primary {
-    /// The replicas that are connected.
+    /// The replication progress of each connected replica.
     pub progress: BTreeMap<NodeId, Progress>,
-    /// The writes whose clients wait, in the order of the log.
+    /// The writes that have not been answered yet, in log order.
     waiting: Vec<Waiting>,
 }
 
-/// What a primary knows of a replica.
+/// A replica's replication progress, as tracked by the primary.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Progress {
     pub connection: u64,
-    /// The end of the log that it holds.
+    /// The last index that the replica is known to store.
     pub matched: Index,
-    /// The end of what was shipped to it.
+    /// The last index sent to the replica.
     sent: Index,
-    /// The time of its last fetch.
+    /// When the replica's last fetch arrived.
     pub heard: LocalTime,
-    /// The time of the last message to it on this connection.
+    /// When the primary last sent a message on this connection.
     pinged: Option<LocalTime>,
 }
 
-/// What a write waits for.
+/// The conditions for acknowledging a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Concern {
-    /// The number of replicas that must hold it; with 0 it is acknowledged at once.
+    /// The number of replicas that must store the write. If it is 0, the write is acknowledged immediately.
     pub copies: usize,
-    /// Whether readers see it only once it is acknowledged.
+    /// Whether the write is invisible to readers until it is acknowledged.
     pub is_hidden: bool,
-    /// The longest wait; 0 for no limit.
+    /// The maximum time to wait for replicas, or 0 for no limit.
     pub patience: Span,
 }
 
-/// A write whose client waits.
+/// A write whose client is waiting for a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Waiting {
     pub index: Index,
@@ -59,28 +59,28 @@ impl Primary {
         self.progress.iter().filter(|(_, own)| own.matched >= index).map(|(node, _)| *node).collect()
     }
 
-    /// Whether enough of these replicas hold a write.
+    /// Returns whether enough of the replicas in `among` store a write.
     pub fn is_held(&self, write: &Waiting, among: NodeSet) -> bool {
         self.holders(write.index).and(among).len() >= write.concern.copies
     }
 
-    /// The replicas that have fetched within this time.
+    /// Returns the replicas whose last fetch arrived at most `span` before `now`.
     pub fn heard_within(&self, span: Span, now: LocalTime) -> NodeSet {
         self.progress.iter().filter(|(_, own)| now - own.heard <= span).map(|(node, _)| *node).collect()
     }
 
-    /// Whether readers do not see an entry yet.
+    /// Returns whether the entry at `index` is still invisible to readers.
     pub fn hides(&self, index: Index) -> bool {
         let place = self.waiting.binary_search_by_key(&index, |write| write.index);
         place.is_ok_and(|place| self.waiting[place].concern.is_hidden)
     }
 
-    /// The first write whose client waits.
+    /// Returns the index of the oldest unanswered write.
     pub fn waits_from(&self) -> Option<Index> {
         self.waiting.first().map(|write| write.index)
     }
 
-    /// Forgets a replica, and returns whether it had this connection.
+    /// Disconnects a replica unless it has a newer connection, and returns whether it did so.
     pub fn close(&mut self, replica: NodeId, connection: u64) -> bool {
         self.progress.get(&replica).is_some_and(|own| own.connection <= connection)
             && self.progress.remove(&replica).is_some()
@@ -106,7 +106,7 @@ impl Primary {
 }
 
 impl<R: Record> Replica<R> {
-    /// Appends a client's write, and ships it. The client waits until it is [answered](Self::answer).
+    /// Appends a client's write and ships it to the replicas. The client waits for a [reply](Self::reply_to_writes).
     pub fn append<P: System<Record = R>>(
         &mut self,
         turn: &mut Turn<'_, P>,
@@ -127,7 +127,7 @@ impl<R: Record> Replica<R> {
         in_step.map(|(node, _)| *node).collect::<NodeSet>().iter().for_each(|to| self.ship(turn, to));
     }
 
-    /// Answers the waiting writes that `is_due` picks. [`Outcome::Done`] acknowledges them.
+    /// Replies with `outcome` to the pending writes that match `is_due`. [`Outcome::Done`] acknowledges them.
     pub fn answer<P: System<Record = R>>(
         &mut self,
         turn: &mut Turn<'_, P>,
@@ -161,7 +161,7 @@ impl<R: Record> Replica<R> {
         }
     }
 
-    /// Answers the writes with the first deadline, and returns whether there were any.
+    /// Replies with `outcome` to the writes with the earliest deadline, and returns whether there were any.
     pub fn on_expire<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>, outcome: Outcome) -> bool {
         let Some(first) = self.primary().and_then(Primary::deadline) else {
             turn.because(Shared::IgnoredTimer {});
@@ -179,7 +179,8 @@ impl<R: Record> Replica<R> {
             return turn.because(Shared::Late { from });
         }
         let known = primary.progress.get(&from).copied();
-        // A replica's numbers decrease if it loses its disk and its clock is set back, so a silent connection expires.
+        // A replica's connection numbers can decrease if it loses its disk and its clock is set back, so a silent
+        // connection must expire.
         if known.is_some_and(|known| {
             connection < known.connection && (turn.now - known.heard).0 < 4 * shipping.fetch.0
         }) {

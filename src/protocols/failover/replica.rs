@@ -1,4 +1,4 @@
-//! A server: its roles, the changes between them, and its clients.
+//! A server's roles, role transitions and handling of client requests.
 
 use super::System;
 use super::config::{Config, Divergence};
@@ -15,26 +15,27 @@ use crate::model::{
 pub(super) struct Replica<R> {
     pub disk: Disk<R>,
     pub role: Role,
-    /// A number above those of all connections before its last start, and below those of all later ones. It depends on
-    /// the clock, so that numbers are not reused after the loss of a disk.
+    /// Identifies the server's current start. It separates the IDs of replication connections opened before the
+    /// restart (lower) from those opened since (higher). It is derived from the clock, so that IDs are not reused
+    /// after a disk is lost.
     pub incarnation: u64,
 }
 
 /// The role of a server, with the state that only this role has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
-    /// It neither takes writes nor copies any.
+    /// The server neither accepts writes nor replicates.
     Detached,
     Follower(Follower),
     Primary(Primary),
 }
 
-/// Sends a message of the mechanism.
+/// Sends a log shipping message.
 pub(super) fn send<P: System>(turn: &mut Turn<'_, P>, to: NodeId, message: impl Into<Message>) {
     turn.send(to, message.into());
 }
 
-/// Answers a client at a node that takes no writes.
+/// Redirects or rejects a client's request at a node that does not accept writes.
 pub(super) fn turn_away<P: System>(turn: &mut Turn<'_, P>, command: Command, primary: Option<NodeId>) {
     if turn.config.redirects {
         let to = primary.filter(|primary| *primary != turn.me);
@@ -54,7 +55,7 @@ impl<R: Record> Replica<R> {
         Self { disk, role: Role::Detached, incarnation }
     }
 
-    /// Takes the role that it had before its restart, or that the cluster was set up with.
+    /// Resumes the role that the server had before its restart, or takes its initial role on the first start.
     pub fn resume<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>) {
         let first = turn.config.first;
         let epoch = self.epoch().max(Ballot::new(1, first));
@@ -76,17 +77,18 @@ impl<R: Record> Replica<R> {
         if let Role::Primary(primary) = &self.role { Some(primary) } else { None }
     }
 
-    /// The node whose log it copies.
+    /// Returns the primary from which this server replicates, if it is a follower.
     pub const fn upstream(&self) -> Option<NodeId> {
         if let Role::Follower(_) = self.role { self.disk.link.primary } else { None }
     }
 
-    /// An epoch of its own that is later than all that it has heard of, and at least of this round.
+    /// Returns a new epoch for this server that is higher than any it has seen, and whose round is at least `round`.
     pub fn next_epoch(&self, me: NodeId, round: u32) -> Ballot {
         Ballot::new(round.max(self.epoch().round() + 1), me)
     }
 
-    /// Takes writes in an epoch. If it did so in the one before, its clients go on waiting, but their copies are counted anew.
+    /// Starts accepting writes in `epoch`. If the server was also primary in the previous epoch, its pending writes
+    /// keep waiting, but their copies are counted again.
     pub fn become_primary<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>, epoch: Ballot) {
         if epoch.round() > self.epoch().round() + 1 {
             self.detach(turn);
@@ -105,7 +107,7 @@ impl<R: Record> Replica<R> {
         }
     }
 
-    /// Copies the log of a primary over a new connection.
+    /// Starts replicating from `primary` over a new connection.
     pub fn become_follower<P: System<Record = R>>(
         &mut self,
         turn: &mut Turn<'_, P>,
@@ -118,7 +120,7 @@ impl<R: Record> Replica<R> {
         self.connect(turn, primary, epoch);
     }
 
-    /// Stops taking writes, or copying them.
+    /// Stops accepting writes and stops replicating.
     pub fn detach<P: System<Record = R>>(&mut self, turn: &mut Turn<'_, P>) {
         if self.primary().is_some() {
             turn.because(Shared::Demote {});
@@ -166,8 +168,8 @@ impl<R: Record> Replica<R> {
         }
     }
 
-    /// Answers a request, unless it is a write at the primary: then it returns true. Reads see the log up to `visible`;
-    /// with `None`, this server answers none.
+    /// Returns `true` if the request is a write and this server is the primary. Otherwise, replies to the request
+    /// and returns `false`. Reads see the log up to `visible`, and are not served if that is `None`.
     pub fn admits<P: System<Record = R>>(
         &self,
         turn: &mut Turn<'_, P>,
@@ -217,7 +219,8 @@ impl<R: Record> Replica<R> {
         }
     }
 
-    /// Its write path, if `copies` of the replicas in `among` must confirm a write. Only connected replicas can.
+    /// Describes what a write depends on if `copies` of the replicas in `among` must confirm it. Only connected
+    /// replicas count.
     pub fn write_path(&self, among: NodeSet, copies: usize) -> WritePath {
         let Some(primary) = self.primary() else { return WritePath::ALONE };
         let connected = primary.holders(Index(0)).and(among);
@@ -226,7 +229,8 @@ impl<R: Record> Replica<R> {
         WritePath { replicas: (connected, copies as u8), obstacle, ..WritePath::ALONE }
     }
 
-    /// Its state, with the role that it has as the primary, and otherwise.
+    /// Returns the server's observable state. Its role code is `as_primary` if it is the primary, and `otherwise`
+    /// if not.
     pub fn inspect(&self, as_primary: u8, otherwise: u8) -> Inspection<'_> {
         let waits_from = self.primary().and_then(Primary::waits_from);
         Inspection {
@@ -241,7 +245,7 @@ impl<R: Record> Replica<R> {
         }
     }
 
-    /// Panics if its disk or its role is inconsistent.
+    /// Panics if the server's durable state or role is inconsistent.
     pub fn invariants<S>(&self, me: NodeId, config: &Config<S>) {
         let (Disk { link, errant, flushed, watermark, .. }, last) = (&self.disk, self.last());
         assert!(*flushed <= last, "has flushed beyond the end of its log");

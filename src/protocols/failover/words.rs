@@ -1,8 +1,8 @@
-//! Joins a system's own words and messages with those of the mechanism.
+//! Combines a system's own rules, messages and timers with those of the shared log shipping code.
 
-/// The tables of a system's `Spec`, and the conversions of shared messages and timers into its own. The system declares
-/// `Why`, and `Message` and `Timer` with a variant `Shipping`. Of its own messages, those that `promises` picks wait for
-/// the disk.
+/// Generates the tables for a system's `Spec`, and conversions from the shared messages and timers. The system must
+/// declare `Why`, as well as `Message` and `Timer` with a `Shipping` variant. Its own messages that match the
+/// `promises` pattern are held until earlier writes reach the disk.
 macro_rules! with_shipping {
     (promises: $promises:pat) => {
         use $crate::failover::shipping as shared;

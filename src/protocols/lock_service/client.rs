@@ -1,5 +1,5 @@
-//! A client: it asks the servers for a lock, prolongs the lease, and gives the lock back. Its work at the
-//! storage is a [`Section`].
+//! A lock client, which acquires a lock from the servers, renews its lease and releases it. [`CriticalSection`]
+//! handles its accesses to the storage server.
 
 use super::{Config, LockService, Message, Timer, Turn};
 use crate::locking::messages::{Acquire, Release};
@@ -10,26 +10,26 @@ use crate::model::{Key, LocalTime, NodeId, Span};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Client {
     pub(super) section: Section,
-    /// The request for the lock.
+    /// The pending request to acquire the lock.
     asked: Option<Asked>,
-    /// The request for a lock that the client no longer needs: if the grant still arrives, it is given back.
+    /// A request for a lock that the client no longer needs. If the grant still arrives, the client releases it.
     unneeded: Option<Asked>,
-    /// The request to prolong the lease.
+    /// The pending request to renew the lease.
     renewal: Option<Asked>,
-    /// The request to give a lock back.
+    /// The pending request to release a lock.
     giving: Option<Asked>,
-    /// The server that the client asks.
+    /// The server to which the client sends its requests.
     server: NodeId,
 }
 
-/// A client's request to the servers that is not answered yet.
+/// An unanswered request to the lock servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Asked {
     seq: u32,
-    /// When the client first asked, by its own clock: the lease is counted from then.
+    /// When the client first sent the request, by its own clock. The lease is measured from this time.
     since: LocalTime,
     key: Key,
-    /// The token of the grant to prolong or to give back; 0 for a new grant.
+    /// The fencing token of the lock to renew or release, or 0 when acquiring a new lock.
     token: u32,
 }
 
@@ -46,7 +46,7 @@ impl Asked {
 }
 
 impl Client {
-    /// A client that asks the given server first.
+    /// Creates a client that contacts `server` first.
     pub(super) fn new(server: NodeId) -> Self {
         Self { section: Section::default(), asked: None, unneeded: None, renewal: None, giving: None, server }
     }
@@ -64,7 +64,7 @@ impl Client {
         self.follow(disk, turn, then);
     }
 
-    /// The retry timer has run out: a request has not been answered, or the lock was held.
+    /// Handles the retry timer, which fires if a request went unanswered or the lock was held.
     fn on_retry(&mut self, disk: &mut Disk, turn: &mut Turn<'_>) {
         let giving = self.giving;
         if giving.is_some() || self.asked.is_some() {
@@ -82,14 +82,13 @@ impl Client {
             }
         }
         if let Some(giving) = giving.filter(|giving| self.giving == Some(*giving)) {
-            // The lock is given back again until the server confirms it. Otherwise others would wait for a
-            // free lock.
+            // Resend the release until the server confirms it. Otherwise, other clients would wait for an unused lock.
             turn.send(self.server, giving.release());
             turn.set_timer(Timer::Lock(locking::Timer::Retry), turn.config.terms.retry);
         }
     }
 
-    /// Gives a lock back and asks for another one, as the section requires.
+    /// Releases and acquires locks as the critical section requests.
     pub(super) fn follow(&mut self, disk: &mut Disk, turn: &mut Turn<'_>, then: Then) {
         if let Some(Hold { key, token, .. }) = then.back {
             self.renewal = None;
@@ -139,8 +138,8 @@ impl Client {
         turn.set_timer(Timer::Lock(locking::Timer::KeepAlive), third);
     }
 
-    /// The end of a lease by this client's clock. The lease may have begun when the client asked for it, not
-    /// when the client hears of it.
+    /// Returns when a lease expires by this client's clock. The lease is measured from the request rather than the
+    /// reply, because it may have begun that early.
     fn until(config: &Config, now: LocalTime, since: LocalTime) -> LocalTime {
         if config.flaws.no_margin {
             return now + config.set.lease;
@@ -206,7 +205,7 @@ impl Client {
         turn.send(to, message);
     }
 
-    /// Checks conditions that must always hold, whatever messages arrive.
+    /// Asserts the invariants that hold regardless of which messages arrive.
     pub(super) fn invariants(&self) {
         debug_assert!(
             self.asked.is_none() || self.section.waits().is_some(),

@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The lock service's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::{Overtaken, TokensRise};
 use super::{LockService, Set};
@@ -65,7 +65,7 @@ impl Listed for LockService {
                 let anybody = election + heartbeat + retries + 2 * lease;
                 vec![
                     (Box::new(Leads::new(GROUND, COMMIT)), Span(election + heartbeat)),
-                    // The holder of a lock may prolong its lease, and carry out several requests under it.
+                    // A lock holder may renew its lease and execute several requests under it.
                     (Box::new(LockGranted::new(GROUND)), Span(anybody + turn(setup))),
                     (Box::new(LockForEach::new(GROUND)), Span(anybody + turns(setup))),
                     (Box::new(Answers::new(GROUND).one_by_one()), Span(anybody + turns(setup))),

@@ -1,5 +1,5 @@
-//! The messages between nodes, the timers, and the state that survives a crash. Each joins a part of Raft
-//! and a part of the locks.
+//! The lock service's messages, timers and durable state. Each type combines Raft's version with that of the shared
+//! locking code.
 
 use crate::inside::shifted;
 use crate::locking::{self, Disk, Put};
@@ -9,36 +9,36 @@ use crate::raft;
 /// The messages between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A message between clients, servers and the storage.
+    /// A message between clients, lock servers and the storage server.
     Lock(locking::Message),
-    /// A message among servers.
+    /// A Raft message between lock servers.
     Raft(raft::Message),
 }
 
 /// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A timer of a client.
+    /// A lock client's timer.
     Lock(locking::Timer),
-    /// A timer of a server.
+    /// A lock server's Raft timer.
     Raft(raft::Timer),
 }
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// The state of a server.
+    /// A lock server's Raft state.
     pub raft: raft::Durable,
-    /// The state of a client or of the storage.
+    /// The state of a client or the storage server.
     pub own: Disk,
 }
 
 /// One write to disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// A write of a server.
+    /// A write to a lock server's Raft state.
     Raft(raft::Write),
-    /// A write of a client or of the storage.
+    /// A write by a client or the storage server.
     Own(Put),
 }
 

@@ -94,5 +94,5 @@ pub use spec::{Flaws, SPEC, Set};
 
 use crate::model;
 
-/// A step of a node.
+/// The context through which a node emits effects during one step.
 type Turn<'a> = model::Turn<'a, LockService>;

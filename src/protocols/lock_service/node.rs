@@ -1,5 +1,5 @@
-//! A node: a server that runs Raft, a client, the storage, or several of these. It passes each input to one
-//! of them.
+//! Dispatches a node's inputs to its roles. A node can be any combination of a Raft server, a client and the
+//! storage server.
 
 use super::client::Client;
 use super::server::Server;
@@ -16,30 +16,30 @@ use crate::quorum::Rule;
 use crate::raft::{self, Raft};
 use crate::sent_on::SentOn;
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     pub(super) terms: Terms,
     /// The weights of all nodes, and the thresholds.
     rule: Rule,
     pub(super) raft: raft::Config,
-    /// The number of nodes that run Raft: all nodes from the first to the last with a weight.
+    /// The number of nodes that run Raft, which are all nodes up to the last one with a non-zero weight.
     members: usize,
     pub(super) set: Set,
     pub(super) flaws: Flaws,
 }
 
-/// A node.
+/// A node of the lock service, acting as a lock server, a client, the storage server or several of these.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LockService {
     me: NodeId,
     server: Option<Server>,
-    /// The disk of the client and of the storage.
+    /// The durable state of the client and storage roles.
     disk: Disk,
     client: Client,
-    /// Whether this node is the storage that the locks protect.
+    /// Whether this node is the storage server that the locks protect.
     stores: bool,
-    /// Requests that this node cannot answer, because it is no client of the lock service.
+    /// The requests that this node has redirected because it is not a lock client.
     sent_on: SentOn<u32>,
 }
 
@@ -264,7 +264,7 @@ impl LockService {
         client.follow(disk, turn, then);
     }
 
-    /// The highest token that the storage has seen.
+    /// Returns the highest fencing token that this storage server has seen for any lock, or 0 if it has seen none.
     fn highest(&self) -> u32 {
         self.disk.highest.values().copied().max().unwrap_or(0)
     }

@@ -1,5 +1,5 @@
-//! A server: it passes clients' requests to Raft, whose state machine keeps the locks, and sends the answers
-//! back as messages.
+//! A lock server. It passes client requests to Raft, whose state machine manages the locks, and returns the results
+//! as messages.
 
 use super::{LockService, Message, Timer, Turn, Write};
 use crate::inside::{Shell, Told};
@@ -11,7 +11,7 @@ use crate::raft::{self, Raft};
 const SHELL: Shell<Raft, LockService> =
     Shell { say: Message::Raft, time: Timer::Raft, note: Write::Raft, rules: Why::WORDS.len() as u8 };
 
-/// A server of the log of locks.
+/// A lock server, which replicates the lock table with Raft.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Server {
     pub(super) raft: Raft,
@@ -25,7 +25,7 @@ impl Server {
         Self { raft }
     }
 
-    /// Lets Raft take a step, and sends its answers to the clients that asked.
+    /// Passes an input to Raft and forwards any replies to the clients.
     pub(super) fn step(&mut self, turn: &mut Turn<'_>, input: Input<Raft>) {
         let mut inner = Effects::default();
         self.raft.step(input, &mut turn.inner(&turn.config.raft, &mut inner));
@@ -46,7 +46,7 @@ impl Server {
     }
 }
 
-/// Handles the output of a server: its answers go to the clients that asked.
+/// Forwards Raft's replies to the clients, and reports its committed entries.
 fn hear(turn: &mut Turn<'_>, told: Told) {
     match told {
         Told::Reply(request, outcome) => answer(turn, request, outcome),
@@ -54,7 +54,7 @@ fn hear(turn: &mut Turn<'_>, told: Told) {
     }
 }
 
-/// Sends an answer of a server's state machine, as a message, to the client that asked.
+/// Converts a result from the state machine to a message and sends it to the client.
 fn answer(turn: &mut Turn<'_>, request: RequestId, outcome: Outcome) {
     let (to, seq) = (NodeId(request.client.0 as u8), request.seq);
     let message: locking::Message = match outcome {

@@ -1,5 +1,4 @@
-//! The fixed properties of the protocol: its settings, and their names. The rest belongs to its clients and
-//! to Raft.
+//! Declares the lock service's settings and flaws. Its other tables come from the shared locking code and from Raft.
 
 use crate::inside::{joined_messages, joined_roles, joined_rules, joined_timers, quiet};
 use crate::model::declare::{flaws, number, range, settings, span};
@@ -9,7 +8,7 @@ use crate::model::{
 use crate::papers;
 use crate::{locking, raft};
 
-/// The fixed properties of the lock service.
+/// The static description of the lock service.
 pub const SPEC: Spec = Spec {
     id: "lock-service",
     name: text!("name", "Lock service"),

@@ -1,4 +1,4 @@
-//! The messages between clients, servers and the storage.
+//! The messages between clients, lock servers and the storage server.
 
 use crate::model::declare::{messages, variants};
 use crate::model::{self, Command, Fact, Forge, Forgery, Key, NodeId, Outcome, RequestId, Value};
@@ -125,7 +125,7 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // A client uses each request number only once, also after a crash.
+            // A client must never reuse a request number, even after a crash.
             Self::Acquire(_)
             | Self::Release(_)
             | Self::Granted(_)

@@ -1,13 +1,12 @@
-//! The work of a client under a lock, and the work of the storage that the clients share. Both are the same
-//! for all ways of granting locks.
+//! The client's critical section and the shared storage server, which are the same in all lock protocols.
 //!
-//! Clients and the storage are nodes, so that they can be paused, cut off and crashed like any other node.
-//! Nodes of weight 0 are no lock servers: the last of them is the storage, the others are clients. If no node
-//! of weight 0 is left for a part, lock servers take it too: the last node is then also the storage, and all
-//! others are also clients.
+//! Clients and the storage server are nodes, so they can be paused, partitioned and crashed. Nodes with a non-zero
+//! weight are lock servers. The last node of weight 0 is the storage server, and the other nodes of weight 0 are
+//! clients. If there are too few of these, lock servers fill the missing roles: the last node also acts as the
+//! storage server, and all others also act as clients.
 //!
-//! A client gets a request to write. It takes the lock, reads, works for a while, writes with the token of
-//! its grant, and gives the lock back. Reads need no lock.
+//! To execute a write request, a client acquires the lock, reads, works for a while, writes with its grant's token
+//! and releases the lock. Reads need no lock.
 
 crate::model::translations!(crate::locking);
 
@@ -35,24 +34,24 @@ use crate::quorum::Rule;
 use crate::sent_on::SentOn;
 use std::collections::BTreeMap;
 
-/// The parts of the nodes.
+/// The assignment of nodes to the lock server, client and storage roles.
 #[derive(Clone, Debug)]
 pub struct Crew {
     /// The nodes that grant locks.
     pub servers: NodeSet,
     /// The nodes that take locks.
     pub clients: NodeSet,
-    /// The node that the locks protect.
+    /// The storage server, which is the shared resource that the locks protect.
     pub storage: NodeId,
 }
 
 impl Crew {
-    /// Whether each node has one part only.
+    /// Returns whether there are lock servers and none of them has another role.
     fn is_apart(&self) -> bool {
         self.servers.and(self.clients.or(NodeSet::only(self.storage))).is_empty() && !self.servers.is_empty()
     }
 
-    /// The parts of the nodes that follow from their weights.
+    /// Assigns the roles based on the nodes' weights.
     #[must_use]
     pub fn of(weights: &[u8]) -> Self {
         let all = NodeSet::full(weights.len());
@@ -66,15 +65,15 @@ impl Crew {
         if clients.is_empty() {
             clients = all.minus(NodeSet::only(storage));
         }
-        // In a cluster of one node, this node has all parts.
+        // In a single-node cluster, that node has all roles.
         Self { servers: of(true), clients: if clients.is_empty() { all } else { clients }, storage }
     }
 }
 
-/// Everything fixed for a run about clients and the storage.
+/// The configuration of the clients and the storage server.
 #[derive(Clone, Debug)]
 pub struct Terms {
-    /// The parts of the nodes.
+    /// Which nodes are the lock servers, the lock clients and the storage server.
     pub crew: Crew,
     /// How long a client works under the lock.
     pub work: SpanRange,
@@ -82,12 +81,12 @@ pub struct Terms {
     pub retry: SpanRange,
     /// Whether the storage refuses a token below the highest that it has seen.
     pub fencing: bool,
-    /// For a flaw: whether a client that gets no answer sends its write again although its lease is over.
+    /// Whether a client resends an unanswered write after its lease has expired, which is a flaw.
     pub late_writes: bool,
 }
 
 impl Terms {
-    /// Takes the times from the settings [`WORK`] and [`RETRY`].
+    /// Creates the configuration, with durations from the [`WORK`] and [`RETRY`] settings.
     #[must_use]
     pub fn new(weights: &[u8], settings: &Settings, fencing: bool) -> Self {
         let (work, retry) = (settings.range(WORK.id), settings.range(RETRY.id));
@@ -95,8 +94,8 @@ impl Terms {
     }
 }
 
-/// The weights and thresholds by which locks are granted. If a user gives a weight to a node that is no lock
-/// server, this weight does not count, and does not raise the usual threshold.
+/// Returns the quorum rule for granting locks. Any weight that the user gives to a node other than a lock server is
+/// ignored, and does not raise the default threshold.
 #[must_use]
 pub fn granting(spec: &Spec, setup: &Setup<'_>) -> Rule {
     let servers = Crew::of(setup.dealt()).servers;
@@ -108,21 +107,22 @@ pub fn granting(spec: &Spec, setup: &Setup<'_>) -> Rule {
     Rule::new(&weights, &thresholds.collect::<Vec<u32>>()).with(setup.rule.others().to_vec())
 }
 
-/// How long a client may keep a lock that it can prolong, in µs, until other clients hear that it is free.
+/// Returns the longest time, in µs, for which a client can hold a renewable lock before other clients learn that it
+/// is free.
 #[must_use]
 pub fn turn(setup: &Setup<'_>) -> u64 {
     let (work, retry) = (setup.settings.range(WORK.id), setup.settings.range(RETRY.id));
     u64::from(section::UNDER_ONE_GRANT) * work.most.0 + retry.most.0
 }
 
-/// How long a client may have to wait for a lock for which several clients compete: the order is random, and
-/// some clients may get the lock several times before this one does.
+/// Returns how long a client may have to wait for a contended lock, in µs. The order is random, so other clients
+/// may get the lock several times first.
 #[must_use]
 pub fn turns(setup: &Setup<'_>) -> u64 {
     6 * Crew::of(setup.dealt()).clients.len() as u64 * turn(setup)
 }
 
-/// The state of a client, of a lock server without a log, and of the storage that survives a crash.
+/// The durable state of a lock client or the storage server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The number of the client's last request to servers. Each number is used only once.
@@ -131,23 +131,23 @@ pub struct Disk {
     pub store: Kv,
     /// The highest token that the storage has seen, for each lock.
     pub highest: BTreeMap<Key, u32>,
-    /// The last access that the storage has allowed.
+    /// The most recent read or write that the storage server has permitted to a lock holder.
     pub access: Option<Access>,
 }
 
-/// One write to this disk.
+/// A write to the durable state of a lock client or the storage server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Put {
-    /// A client uses its next request number.
+    /// Records the sequence number of a lock client's latest request, so that it is not reused after a crash.
     Seq(u32),
-    /// The storage allows an access.
+    /// Records that the storage server has let a lock holder read, and the fencing token that was used.
     Access(Access),
-    /// The storage allows an access that writes, and carries out its command.
+    /// The storage server permits a write and executes its command.
     Store(Access, Command),
 }
 
 impl Disk {
-    /// Carries out a write.
+    /// Applies a write to the durable state.
     pub fn apply(&mut self, put: &Put) {
         match *put {
             Put::Seq(seq) => self.seq = seq,
@@ -172,28 +172,28 @@ impl Disk {
     }
 }
 
-/// A protocol that has clients and a storage.
+/// A lock protocol that uses the shared client and storage server code.
 pub trait Locking: Protocol {
-    /// Converts a message of clients and storage into one of the protocol.
+    /// Wraps a shared locking message in the protocol's message type.
     fn say(message: Message) -> Self::Message;
-    /// Converts a timer of clients into one of the protocol.
+    /// Wraps a client timer in the protocol's timer type.
     fn time(timer: Timer) -> Self::Timer;
-    /// Converts a write of clients and storage into one of the protocol.
+    /// Wraps a client or storage write in the protocol's write type.
     fn note(put: Put) -> <Self::Durable as model::Durable>::Write;
-    /// Whether tokens of different clients have an order.
+    /// Whether tokens are ordered across clients, as fencing requires.
     const ORDERED: bool;
     /// Called when the storage has carried out a command.
     fn stored(_disk: &Disk, _command: Command, _turn: &mut Turn<'_, Self>) {}
 }
 
-/// Writes to a node's own copy and to its disk.
+/// Applies a write to the in-memory copy of the durable state and persists it.
 pub fn write<P: Locking>(disk: &mut Disk, put: Put, turn: &mut Turn<'_, P>) {
     disk.apply(&put);
     turn.out.push(Effect::Persist(P::note(put)));
 }
 
-/// Redirects a request that reaches a node that is no client to a client. If the request comes again, it is
-/// redirected to another one.
+/// Redirects a request to a lock client, for use by nodes that are not clients. A retry is redirected to a
+/// different client.
 pub fn redirect<P: Locking>(
     sent_on: &mut SentOn<u32>,
     crew: &Crew,

@@ -1,4 +1,4 @@
-//! The parts of clients and storage that are shown on the page.
+//! Displays the state of lock clients and the storage server in the diagram and the inspector.
 
 use super::{Crew, Disk, Locking, Section, Terms};
 use crate::model::declare::fields;
@@ -9,7 +9,7 @@ const fn number(number: u32) -> Arg {
     Arg::Packed(ArgKind::Number, number)
 }
 
-/// The state of a client or of the storage in words.
+/// Appends the inspector fields of a client or the storage server.
 pub fn fields(terms: &Terms, me: NodeId, section: &Section, disk: &Disk, out: &mut Vec<Field>) {
     if terms.crew.clients.contains(me) {
         fields! { out;
@@ -28,7 +28,7 @@ pub fn fields(terms: &Terms, me: NodeId, section: &Section, disk: &Disk, out: &m
     }
 }
 
-/// The lease of a client, and the values in the storage with the highest token that it has seen.
+/// Appends the inspector cells for a client's lease, and for the storage server's values and highest tokens.
 pub fn cells(section: &Section, disk: &Disk, out: &mut Vec<Cell>) {
     let lease = |name, value, state| Cell {
         group: text!("cell.leases", "Leases"),
@@ -64,7 +64,7 @@ const LABELS: &[Label] = &[
     Label::new("Write", text!("write {value}")),
 ];
 
-/// The labels that come first where grants have fencing tokens.
+/// The message labels that take precedence if grants have fencing tokens.
 pub(crate) const TOKEN_LABELS: &[Label] = &[
     Label::new("Granted", text!("granted · {token}")),
     Label::new("Open", text!("read · token {token}")),
@@ -85,7 +85,7 @@ pub(crate) fn layout(layout: Layout, crew: &Crew, servers: Group) -> Layout {
     }
 }
 
-/// Adds a row with the rest of a lease that lasts `whole` at most.
+/// Adds a bar that shows the remaining fraction of a lease of length `lease_duration`.
 fn lease(until: Option<LocalTime>, colour: u32, whole: Span, now: LocalTime, card: &mut Card) {
     let left = until.map_or(0, |until| until.0.saturating_sub(now.0));
     let chip = until.map(|_| match left {
@@ -95,7 +95,7 @@ fn lease(until: Option<LocalTime>, colour: u32, whole: Span, now: LocalTime, car
     card.bar(text!("lease"), chip, left as f64 / whole.0.max(1) as f64);
 }
 
-/// Adds the rows of a client, or of the storage. Tokens are shown only where they order the grants.
+/// Adds the card rows of a client or the storage server. Tokens are shown only if they order the grants.
 pub(crate) fn card<P: Locking>(
     crew: &Crew,
     me: NodeId,

@@ -1,4 +1,4 @@
-//! The rounds of the clients of a lock, and the words for them in a sequence diagram.
+//! The annotations for lock clients and the storage server in sequence diagrams.
 
 use crate::model::rounds::RoundTable;
 

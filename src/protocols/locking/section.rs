@@ -1,69 +1,71 @@
-//! A client: its requests wait in line, and are carried out under the lock, one after another.
+//! A lock client's critical section, which executes queued requests one at a time under the lock.
 
 use super::messages::{Open, Opened, Refused, Stored, Write};
 use super::{Locking, Role, Terms, Timer, Why};
 use crate::model::{Command, Key, Lease, LocalTime, NodeId, Op, Outcome, Span, SpanRange, Turn};
 use std::collections::VecDeque;
 
-/// The maximal number of requests that wait at a client.
+/// The maximum number of queued requests at a client.
 const LINE_MAX: usize = 256;
-/// After this number of tries to get the lock, a client checks again whether it still needs the lock.
+/// The number of failed attempts to acquire the lock after which a client asks the storage server whether another
+/// client has already executed its request.
 const CHECK_EVERY: u8 = 2;
-/// The maximal number of requests under one grant, so that other clients get the lock, too.
+/// The maximum number of requests executed under one grant, so that other clients also get the lock.
 pub(super) const UNDER_ONE_GRANT: u8 = 4;
 
 /// A lease that was granted to the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hold {
-    /// The lock.
+    /// The key that identifies the lock.
     pub key: Key,
-    /// The number of the grant.
+    /// The token that identifies this grant of the lock. The client sends it with each storage request, where it
+    /// may be used for fencing.
     pub token: u32,
     /// The end of the lease, by the client's own clock.
     pub until: LocalTime,
-    /// Whether the lease was over when the client last took a step.
+    /// Whether the lease had expired when the client last checked its clock.
     pub over: bool,
 }
 
-/// The client's progress with the first request in its line.
+/// The client's progress with its first queued request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Stage {
-    /// There is no request.
+    /// The lock client has no request to execute.
     Idle,
     /// The client waits for the lock.
     Asking,
-    /// The client only reads.
+    /// The client is executing a read, which needs no lock.
     Reading,
     /// The client holds the lock, and asks the storage for the stored value.
     Opening(Hold),
-    /// The client works.
+    /// The client holds the lock and is working before it writes.
     Working(Hold),
     /// The client has sent this write, and waits for the answer.
     Writing(Hold, Op),
 }
 
-/// A client.
+/// A lock client's request queue and its progress through the critical section.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Section {
     line: VecDeque<Command>,
     stage: Stage,
-    /// How often the client has asked again for the lock for its first request.
+    /// The number of times that the client has retried acquiring the lock for its first request.
     waits: u8,
-    /// The number of requests that are done under the current grant.
+    /// The number of requests completed under the current grant.
     done: u8,
     /// The number of writes that were sent under the current grant.
     writes: u32,
-    /// The lock that the client has just given back. Before the client asks for it again, it waits until its
-    /// retry timer runs out, like a client that was refused.
+    /// The lock that the client has just released. The client waits for its retry timer before requesting this lock
+    /// again, as a rejected client would.
     rests: Option<Key>,
 }
 
-/// The next actions concerning the lock.
+/// The lock operations that the protocol must perform next for a client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Then {
-    /// The lease to give back.
+    /// The lease to release.
     pub back: Option<Hold>,
-    /// The lock to ask for.
+    /// The lock to acquire.
     pub ask: Option<Key>,
 }
 
@@ -74,12 +76,12 @@ impl Default for Section {
 }
 
 impl Section {
-    /// The value of the first request in line.
+    /// Returns the value that the first queued request writes.
     pub(super) fn wanted(&self) -> Option<crate::model::Value> {
         self.line.front()?.op.value()
     }
 
-    /// The lease that the client believes to hold.
+    /// Returns the lease that the client believes it holds.
     #[must_use]
     pub const fn hold(&self) -> Option<Hold> {
         match self.stage {
@@ -88,7 +90,7 @@ impl Section {
         }
     }
 
-    /// The lease that the client believes to hold, in the form that is shown to others.
+    /// Returns the client's lease in the protocol-independent form that the property checks use.
     #[must_use]
     pub fn lease(&self) -> Option<Lease> {
         let writes = self.writes;
@@ -101,7 +103,7 @@ impl Section {
         self.line.front().filter(|_| self.stage == Stage::Asking).and_then(|command| command.op.key())
     }
 
-    /// The role of a node that is only a client.
+    /// Returns the numeric code of the client's displayed role: lock holder, waiting for the lock, or neither.
     #[must_use]
     pub fn role(&self) -> u8 {
         match (self.hold(), self.waits()) {
@@ -111,15 +113,15 @@ impl Section {
         }
     }
 
-    /// The number of requests in the client's line.
+    /// Returns the number of queued requests.
     #[must_use]
     pub fn waiting(&self) -> u32 {
         self.line.len() as u32
     }
 
-    /// Looks at the client's own clock at the beginning of every step, and stops the work if its lease is
-    /// over. At the end of the work the client does not look: it has looked before, and may have been delayed
-    /// since. Another look would only make the gap shorter, but not close it.
+    /// Checks the client's clock at the start of each step, and abandons the work if the lease has expired. The
+    /// final write is deliberately exempt, to model a delay between checking and writing. Another check would
+    /// narrow that gap but could not close it.
     pub fn look<P: Locking>(&mut self, timer: Option<Timer>, turn: &mut Turn<'_, P>) -> Then {
         if let Stage::Opening(hold) | Stage::Working(hold) | Stage::Writing(hold, _) = &mut self.stage {
             hold.over |= turn.now >= hold.until;
@@ -131,7 +133,7 @@ impl Section {
         }
     }
 
-    /// Handles a request.
+    /// Queues a request, and starts it if the client is idle.
     pub fn on_request<P: Locking>(
         &mut self,
         terms: &Terms,
@@ -145,8 +147,8 @@ impl Section {
                 return Then::default();
             }
             Op::Read { .. } | Op::Write { .. } | Op::Cas { .. } if self.line.len() < LINE_MAX => {}
-            // No answer is sent: if the client was asked before, another node may have this request in its
-            // line, and may still carry it out.
+            // Do not reply, because another node may have queued an earlier attempt of this request and may still
+            // execute it.
             Op::Read { .. } | Op::Write { .. } | Op::Cas { .. } => {
                 turn.because(Why::PassOver { waiting: self.waiting() });
                 return Then::default();
@@ -171,7 +173,7 @@ impl Section {
         if self.stage == Stage::Idle { self.next(terms, turn) } else { Then::default() }
     }
 
-    /// Begins with the first request in the line.
+    /// Starts the first queued request.
     fn next<P: Locking>(&mut self, terms: &Terms, turn: &mut Turn<'_, P>) -> Then {
         self.stage = Stage::Idle;
         let Some(command) = self.line.front().copied() else { return Then::default() };
@@ -196,8 +198,7 @@ impl Section {
         turn.set_timer(P::time(Timer::Retry), terms.retry);
     }
 
-    /// The lock is granted, until the given time of the client's own clock. The client asks the storage for
-    /// the stored value.
+    /// Enters the critical section after a grant, by starting the lease timer and reading from the storage server.
     pub fn granted<P: Locking>(&mut self, terms: &Terms, hold: Hold, turn: &mut Turn<'_, P>) {
         let Some(command) = self.line.front().copied() else { return };
         let left = Span(hold.until.0.saturating_sub(turn.now.0));
@@ -207,7 +208,7 @@ impl Section {
         self.send_open(terms, command, hold.token, turn);
     }
 
-    /// The lease was prolonged.
+    /// Extends the lease to `until` after a successful renewal.
     pub fn prolonged<P: Locking>(&mut self, until: LocalTime, turn: &mut Turn<'_, P>) {
         if let Stage::Opening(hold) | Stage::Working(hold) | Stage::Writing(hold, _) = &mut self.stage {
             hold.until = until;
@@ -218,7 +219,7 @@ impl Section {
         }
     }
 
-    /// The storage has answered with the stored value.
+    /// Handles the storage server's reply to `Open`, which contains the stored value.
     pub fn on_opened<P: Locking>(
         &mut self,
         terms: &Terms,
@@ -262,7 +263,7 @@ impl Section {
         }
     }
 
-    /// The work is done, so the client writes.
+    /// Handles the work timer by sending the write to the storage server.
     pub fn on_work<P: Locking>(&mut self, terms: &Terms, turn: &mut Turn<'_, P>) {
         let (Stage::Working(hold), Some(command)) = (self.stage, self.line.front().copied()) else {
             turn.because(Why::IgnoreTimer {});
@@ -288,7 +289,7 @@ impl Section {
         turn.set_timer(P::time(Timer::Retry), terms.retry);
     }
 
-    /// The storage has confirmed the write.
+    /// Handles the storage server's confirmation of a write.
     pub fn on_stored<P: Locking>(
         &mut self,
         terms: &Terms,
@@ -312,7 +313,8 @@ impl Section {
         }
     }
 
-    /// The storage has seen a higher token, so this client has lost the lock.
+    /// Handles a rejection by the storage server, which has seen a higher token. The client has therefore lost the
+    /// lock.
     pub fn on_refused<P: Locking>(
         &mut self,
         from: NodeId,
@@ -329,8 +331,8 @@ impl Section {
         }
     }
 
-    /// The lease is over by the client's own clock. A write that was already sent is not taken back: the
-    /// client waits for the answer.
+    /// Handles the expiry of the lease by the client's clock. If a write is already in flight, the client waits for
+    /// its reply.
     pub fn on_lease<P: Locking>(&mut self, turn: &mut Turn<'_, P>) -> Then {
         match self.stage {
             Stage::Opening(hold) | Stage::Working(hold) => self.lose(hold, turn),
@@ -346,14 +348,14 @@ impl Section {
         }
     }
 
-    /// The client notices that its lease is over.
+    /// Reports that the lease has expired and restarts the current request.
     pub fn lose<P: Locking>(&mut self, hold: Hold, turn: &mut Turn<'_, P>) -> Then {
         turn.because(Why::LoseLease { token: hold.token });
         self.start_over(hold, turn)
     }
 
-    /// The lease has ended, for whatever reason. The client begins the same request again, after a wait in
-    /// which others can get the lock. The caller, which gives the lock back, sets the retry timer.
+    /// Restarts the current request after the lease has ended, following a pause in which other clients can acquire
+    /// the lock. The caller must release the lock and set the retry timer.
     pub fn start_over<P: Locking>(&mut self, hold: Hold, turn: &mut Turn<'_, P>) -> Then {
         (self.stage, self.rests) = (Stage::Asking, Some(hold.key));
         quiet(turn);
@@ -361,8 +363,8 @@ impl Section {
         Then { back: Some(hold), ask: None }
     }
 
-    /// The retry timer has run out: a question was not answered. Returns `None` if it was a question for the
-    /// lock, and not to the storage.
+    /// Handles the retry timer for requests to the storage server. Returns `None` if the caller must retry
+    /// acquiring the lock instead.
     pub fn on_retry<P: Locking>(&mut self, terms: &Terms, turn: &mut Turn<'_, P>) -> Option<Then> {
         let Some(command) = self.line.front().copied() else {
             self.rests = None;
@@ -402,7 +404,7 @@ impl Section {
         Some(Then::default())
     }
 
-    /// The first request in the line is done.
+    /// Replies to the first queued request and starts the next one.
     fn finish<P: Locking>(&mut self, terms: &Terms, outcome: Outcome, turn: &mut Turn<'_, P>) -> Then {
         let back = self.hold();
         if let Some(command) = self.line.pop_front() {
@@ -431,14 +433,14 @@ impl Section {
     }
 }
 
-/// Stops the timers of a lease.
+/// Cancels all of the client's timers.
 fn quiet<P: Locking>(turn: &mut Turn<'_, P>) {
     [Timer::Retry, Timer::Work, Timer::Lease, Timer::KeepAlive]
         .into_iter()
         .for_each(|timer| turn.cancel_timer(P::time(timer)));
 }
 
-/// Ignores an answer to a question that is no longer open.
+/// Ignores a reply to a request that is no longer pending.
 pub fn ignore<P: Locking>(from: NodeId, turn: &mut Turn<'_, P>) -> Then {
     turn.because(Why::Ignore { from });
     Then::default()

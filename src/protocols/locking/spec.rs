@@ -12,7 +12,7 @@ roles! {
     }
 }
 
-/// The first role of a lock server: it comes after the roles of clients and storage.
+/// The first role code for lock servers, which follows the codes for clients and the storage server.
 pub const SERVER: u8 = Role::WORDS.len() as u8;
 
 timers! {

@@ -1,15 +1,15 @@
-//! The storage, which the lock protects. Only the storage knows the order of the accesses to it.
+//! The storage server that the lock protects. It is the only node that knows the true order of accesses.
 
 use super::messages::{Open, Opened, Refused, Stored, Write};
 use super::{Disk, Locking, Put, Terms, Why, write};
 use crate::model::{Access, Key, NodeId, Op, Outcome, Turn, Value};
 
-/// The storage has no state but its disk.
+/// The storage server's message handlers. All of its state is on disk.
 #[derive(Clone, Copy, Debug)]
 pub struct Storage;
 
 impl Storage {
-    /// Handles the first message of a client's work, or a read.
+    /// Handles the read that begins a client's critical section, or a read without a lock.
     pub fn on_open<P: Locking>(
         disk: &mut Disk,
         terms: &Terms,
@@ -31,7 +31,7 @@ impl Storage {
         turn.send(from, P::say(Opened { token, request, value: disk.store.get(key), before }.into()));
     }
 
-    /// Handles a write.
+    /// Handles a client's write by checking its token, executing it at most once and replying.
     pub fn on_write<P: Locking>(
         disk: &mut Disk,
         terms: &Terms,
@@ -58,7 +58,8 @@ impl Storage {
         turn.send(from, P::say(Stored { token, request, outcome }.into()));
     }
 
-    /// Whether a client may act with a token: not if the storage has seen a higher one (the fence).
+    /// Returns whether a client may use `token`. With fencing, a token below the highest one seen is rejected and
+    /// the client is notified.
     fn lets<P: Locking>(
         disk: &Disk,
         terms: &Terms,

@@ -1,4 +1,5 @@
-//! Why clients, lock servers and the storage act: every rule, and where the papers have it.
+//! The rules that explain the actions of clients, lock servers and the storage server, each with a citation of its
+//! source.
 
 use crate::model::declare::reasons;
 use crate::model::{NodeId, Value};

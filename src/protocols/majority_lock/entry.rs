@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The majority lock's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{ACQUIRE, MajorityLock, Set};
 use crate::catalogue::{About, Assumption, Details, Listed, Problem, Sandbox, Unpromised, Wait, scenarios};
@@ -67,8 +67,8 @@ impl Listed for MajorityLock {
                  expired, and there is no fencing token to detect this"
             ),
             assumes: &[
-                // The servers keep a grant for a lease, and its holder writes until the margin before its end.
-                // The next holder has to ask a server, to get its answer, and to ask the storage.
+                // The servers keep a grant for the whole lease, and its holder stops writing one drift margin
+                // earlier. The next holder needs three messages: a lock request, its reply and a storage request.
                 Assumption::InTime(|settings| Wait {
                     patience: Set::of(settings).lease,
                     pause: Span(Set::of(settings).lease.0.saturating_sub(Set::of(settings).margin.0)),

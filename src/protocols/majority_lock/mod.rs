@@ -74,5 +74,5 @@ pub use why::Why;
 
 use crate::model;
 
-/// A step of a node.
+/// The context through which a node emits effects during one step.
 type Turn<'a> = model::Turn<'a, MajorityLock>;

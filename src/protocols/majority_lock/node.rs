@@ -1,4 +1,4 @@
-//! A node: a lock server, a client, the storage, or several of these.
+//! A majority lock node, which can be any combination of a lock server, a client and the storage server.
 
 use super::{ACQUIRE, Flaws, Granting, SPEC, Set, Turn, Why as Own};
 use crate::inside::shifted;
@@ -17,10 +17,10 @@ use crate::quorum::{Rule, Standing, Tally};
 use crate::sent_on::SentOn;
 use std::collections::BTreeMap;
 
-/// The maximal number of times that the range for a random wait is doubled.
+/// The maximum number of times that the random backoff range doubles.
 const SPLITS_MAX: u8 = 5;
 
-/// Everything fixed for a run.
+/// The configuration of a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
@@ -29,14 +29,14 @@ pub struct Config {
     flaws: Flaws,
 }
 
-/// A server's grant.
+/// A lock server's record of a lease that it has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Grant {
-    /// The client.
+    /// The client that holds the grant.
     to: NodeId,
-    /// The number of that client's attempt.
+    /// The sequence number of the client's attempt to acquire the lock. A release must carry the same number.
     token: u32,
-    /// The end of the grant, by the server's own clock.
+    /// When the grant expires, by the server's own clock.
     until: LocalTime,
 }
 
@@ -52,38 +52,37 @@ pub struct Durable {
 /// One write to disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// A write of a client or of the storage.
+    /// A write by a client or the storage server.
     Own(Put),
-    /// A server grants a lock, or takes it back.
+    /// A server grants a lock (`Some`) or releases it (`None`).
     Grant(Key, Option<Grant>),
 }
 
-/// A client's attempt to get a quorum.
+/// A client's attempt to acquire a lock from a quorum of servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Attempt {
     key: Key,
-    /// The number of the attempt. A release names it, so that servers know which grant is given back.
+    /// The attempt's sequence number, which identifies the grant when it is released.
     token: u32,
-    /// When the client asked, by its own clock: the lease is counted from then.
+    /// When the attempt began, by the client's clock. The lease is measured from this time.
     since: LocalTime,
     tally: Tally,
 }
 
-/// A node.
+/// A node of the majority lock, acting as a lock server, a client, the storage server or several of these.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MajorityLock {
     me: NodeId,
     disk: Durable,
     section: Section,
     attempt: Option<Attempt>,
-    /// The number of consecutive attempts with some grants, but too few: other clients tried at the same
-    /// time.
+    /// The number of consecutive attempts that got some grants but no quorum, because other clients were competing.
     splits: u8,
     /// Whether this node is the storage that the locks protect.
     stores: bool,
     /// Whether this node is a server that grants locks.
     serves: bool,
-    /// Requests that this node cannot answer, because it is no client of the lock.
+    /// The requests that this node has redirected because it is not a lock client.
     sent_on: SentOn<u32>,
 }
 
@@ -104,7 +103,8 @@ impl Locking for MajorityLock {
     }
 }
 
-/// A reason of this protocol's own.
+/// Encodes the reason for a majority lock action as a trace record. Its numeric code is offset past those of the
+/// shared locking code.
 fn own(why: Own) -> Fact {
     shifted(why.into(), Why::WORDS.len() as u8)
 }
@@ -282,7 +282,7 @@ impl MajorityLock {
         Then::default()
     }
 
-    // The steps of a server.
+    // Lock server handlers.
 
     /// Grants the lock to one client at a time. A grant ends when its time is over by this server's clock.
     fn on_acquire(&mut self, turn: &mut Turn<'_>, from: NodeId, ask: &Acquire) {
@@ -318,9 +318,9 @@ impl MajorityLock {
         turn.persist(&mut self.disk, Write::Grant(key, None));
     }
 
-    // The steps of a client.
+    // Client handlers.
 
-    /// Gives a lock back and asks for another one, as the section requires.
+    /// Releases and acquires locks as the critical section requests.
     fn follow(&mut self, turn: &mut Turn<'_>, then: Then) {
         if let Some(Hold { key, token, .. }) = then.back {
             self.give_back(turn, key, token);
@@ -344,7 +344,7 @@ impl MajorityLock {
         turn.set_timer(Timer::Retry, turn.config.terms.retry);
     }
 
-    /// Gives a lock back at all servers: a server that has not answered yet may have sent a grant.
+    /// Releases a lock at all servers, because even a server whose reply has not arrived may have granted it.
     fn give_back(&self, turn: &mut Turn<'_>, key: Key, token: u32) {
         for server in turn.config.terms.crew.servers.iter() {
             turn.send(server, Release { key, seq: token, token });
@@ -399,7 +399,7 @@ impl MajorityLock {
         }
     }
 
-    /// The retry timer has run out. It limits an attempt, and also the wait between two attempts.
+    /// Handles the retry timer, which ends either an attempt or the backoff between attempts.
     fn on_retry(&mut self, turn: &mut Turn<'_>) -> Then {
         if let Some(Attempt { key, token, .. }) = self.attempt.take() {
             turn.because(own(Own::GiveUpAttempt { token }));
@@ -408,7 +408,7 @@ impl MajorityLock {
         Then { back: None, ask: self.section.waits() }
     }
 
-    /// The highest number under which a client has opened the storage.
+    /// Returns the highest token that the storage server has seen.
     fn highest(&self) -> u32 {
         self.disk.own.highest.values().copied().max().unwrap_or(0)
     }

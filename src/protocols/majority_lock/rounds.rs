@@ -1,4 +1,4 @@
-//! The rounds of the majority lock, and the words for them in a sequence diagram.
+//! The majority lock's rounds and their labels in sequence diagrams.
 
 use super::ACQUIRE;
 use crate::model::rounds::{Needs, RoundKind, RoundTable};

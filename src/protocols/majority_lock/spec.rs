@@ -1,5 +1,5 @@
-//! The fixed properties of the protocol: its phase and settings, and their names. The rest belongs to its
-//! clients.
+//! Declares the majority lock's quorum phase, settings and flaws. Its messages and timers come from the shared
+//! locking code.
 
 use super::Why;
 use crate::inside::{joined_roles, joined_rules};
@@ -8,7 +8,7 @@ use crate::model::declare::{flaws, phases, roles, settings, span};
 use crate::model::{ArgKind, Epoch, MeetRule, RoleWord, RuleWord, Source, Span, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of the majority lock.
+/// The static description of the majority lock.
 pub const SPEC: Spec = Spec {
     id: "majority-lock",
     name: text!("name", "Majority lock"),

@@ -1,4 +1,4 @@
-//! Why a client takes what it has been granted for the lock, or not.
+//! The rules that explain how a client decides whether it has enough grants to hold the lock.
 
 use crate::model::declare::reasons;
 use crate::model::{NodeId, Weight};

@@ -1,4 +1,4 @@
-//! The acceptor: the cluster's memory. Its promises hold for all slots at once.
+//! The acceptor role, which stores promises and accepted commands. One promise covers all slots.
 
 use super::{
     Accept, Accepted, MultiPaxos, Node, Prepare, Promise, Role, Slots, Snapshot, Timer, Told, Turn, Why,
@@ -7,8 +7,8 @@ use super::{
 use crate::model::{Ballot, Entry, Index, NodeId};
 use std::sync::Arc;
 
-/// The furthest slot beyond the last held one in which a command is accepted: the slots between them would
-/// have to be filled.
+/// The maximum distance from the last filled slot to a newly accepted slot. It is limited because the gap between
+/// them must be filled.
 const FAR: u32 = 1 << 16;
 
 impl MultiPaxos {
@@ -18,7 +18,7 @@ impl MultiPaxos {
             turn.because(Why::PromiseAgain { ballot });
         } else {
             self.give_way(turn, ballot, from);
-            // The election timer starts anew, so that the candidate has time to win.
+            // Restart the election timer, so that the candidate has time to win.
             turn.set_timer(Timer::Election, turn.config.set.election);
             turn.persist(&mut self.node.durable, Write::Promised(ballot));
             let reported = self.node.durable.held_from(first).count() as u32;
@@ -75,8 +75,7 @@ impl MultiPaxos {
 }
 
 impl Node {
-    /// Phase 1(b): tells the candidate of the promised ballot, possibly the node itself, which commands it
-    /// has accepted.
+    /// Sends the accepted commands to the candidate that owns the promised ballot, which may be this node (phase 1b).
     pub(super) fn promise(&self, turn: &mut Turn<'_>, to: NodeId, first: Index) {
         let (ballot, begin) = (self.promised(), self.durable.log.first_index());
         if first < begin {

@@ -1,4 +1,4 @@
-//! The candidate: phase 1, once for all slots.
+//! The candidate role, which runs phase 1 once for all slots.
 
 use super::{MultiPaxos, Node, PREPARE, Prepare, Promise, Role, Timer, Turn, Why, Write};
 use crate::model::{Ballot, Entry, Index, NodeId};
@@ -10,11 +10,12 @@ use std::collections::BTreeMap;
 pub struct Candidate {
     /// The nodes that have promised.
     pub promises: Tally,
-    /// The commands that they report, slot by slot.
+    /// For each slot, the entry to recover from the promises: one that is known to be chosen, or else the one
+    /// accepted in the highest ballot.
     pub reports: BTreeMap<Index, Report>,
 }
 
-/// The report on a slot. If there are several, the one with the highest ballot is kept.
+/// An entry that an acceptor reported for a slot in phase 1. The candidate keeps the report with the highest ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Report {
     /// Whether the sender knows the command to be chosen. Then its ballot need not be compared.
@@ -84,8 +85,8 @@ impl Candidate {
         standing == Standing::Won
     }
 
-    /// Counts a refusal without a higher ballot: the sender is bound by a lease. Returns whether a quorum can
-    /// no longer promise.
+    /// Counts a rejection by a node that is bound by a lease rather than a higher ballot. Returns whether a quorum
+    /// has become impossible.
     pub(super) fn on_bound(&mut self, turn: &mut Turn<'_>, from: NodeId, ballot: Ballot) -> bool {
         turn.because(Why::CountBound { from, ballot });
         let lost = self.promises.record(&turn.config.rule, from, false) == Standing::Lost;
@@ -95,8 +96,8 @@ impl Candidate {
         lost
     }
 
-    /// Forgets the reports on slots that a snapshot contains. Asks the nodes again whose promises could not
-    /// be counted.
+    /// Discards the reports for slots that a snapshot covers, and resends `Prepare` to the nodes whose promises
+    /// have not been counted.
     pub(super) fn on_snapshot(&mut self, node: &Node, turn: &mut Turn<'_>, index: Index) {
         let (ballot, first, counted) = (node.promised(), node.chosen + 1, self.promises.yes());
         self.reports = self.reports.split_off(&(index + 1));

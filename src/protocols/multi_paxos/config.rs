@@ -1,4 +1,4 @@
-//! Everything fixed for a run.
+//! The configuration of a Multi-Paxos run.
 
 use super::{Flaws, Set};
 use crate::machines::MachineSetup;
@@ -10,13 +10,13 @@ use crate::quorum::Rule;
 pub struct Config {
     /// The weights and thresholds of both phases.
     pub rule: Rule,
-    /// The settings.
+    /// The user-adjustable protocol settings, such as timeouts and the pipelining window.
     pub set: Set,
     /// The state machine that executes the log.
     pub machine: MachineSetup,
     /// The duration of a lease, if leaders have one.
     pub lease: Option<Span>,
-    /// The flaws that are switched on.
+    /// The deliberate protocol bugs that are enabled.
     pub flaws: Flaws,
 }
 
@@ -37,7 +37,7 @@ impl Config {
             flaws,
         }
     }
-    /// All nodes but one, in order.
+    /// Returns all nodes except `me`, in ID order.
     pub(super) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         NodeId::all(self.rule.nodes()).filter(move |node| *node != me)
     }

@@ -1,4 +1,4 @@
-//! The state that survives a crash: an acceptor's memory, slot by slot.
+//! The acceptor state that survives a crash.
 
 use super::messages::Slots;
 use crate::machines::Machine;
@@ -14,12 +14,12 @@ pub struct Durable {
     pub promised: Ballot,
     /// The commands in the slots up to the first gap, either accepted or learned to be chosen.
     pub log: Log,
-    /// The commands behind that gap.
+    /// The commands in the slots after the first gap.
     pub beyond: BTreeMap<Index, Entry>,
-    /// The last slot up to which all were known to be chosen at the time of the last write. It costs no write
-    /// of its own. With it, a restarted node need not ask for slots that it already has.
+    /// The end of the chosen prefix of the log, as of the last write. It is piggybacked on other writes, and saves
+    /// a restarted node from requesting slots that it already has.
     pub chosen: Index,
-    /// The state after the compacted slots, if there are any.
+    /// A snapshot of the state machine after executing the compacted slots, or `None` if the log was never compacted.
     pub snapshot: Option<Arc<Machine>>,
 }
 
@@ -35,9 +35,9 @@ pub enum Write {
         /// The last slot up to which all are known to be chosen.
         chosen: Index,
     },
-    /// The slots up to this one are replaced by the state after them.
+    /// Replaces the slots up to this index with a snapshot of the state machine.
     Compact(Index, Arc<Machine>),
-    /// The same, with a state that another node has sent.
+    /// Replaces a prefix of the log with a snapshot received from another node.
     Install(Base, Arc<Machine>),
 }
 
@@ -98,7 +98,7 @@ impl Durable {
         self.log.get(slot).or_else(|| self.beyond.get(&slot))
     }
 
-    /// The entries from a slot on, in order.
+    /// Returns the stored entries from slot `first` onwards, in order.
     pub fn held_from(&self, first: Index) -> impl Iterator<Item = (Index, Entry)> {
         let first = first.max(self.log.first_index());
         let near = first.through(self.log.last_index()).filter_map(|slot| Some((slot, *self.log.get(slot)?)));
@@ -113,8 +113,7 @@ impl Durable {
             self.log.push(entry);
             self.close_gap();
         } else if slot >= self.log.first_index() {
-            // The slot is accepted again, in a higher ballot. The log is rewritten from this slot on, which
-            // is never much.
+            // The slot is accepted again in a higher ballot. Rewrite the rest of the log, which is always short.
             let rest: Vec<Entry> = self.log.iter_from(slot + 1).copied().collect();
             self.log.truncate(slot - 1);
             std::iter::once(entry).chain(rest).for_each(|entry| self.log.push(entry));

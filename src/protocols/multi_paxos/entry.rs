@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! Multi-Paxos's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::Overtaken;
 use super::{ACCEPT, MultiPaxos, PREPARE, Set};

@@ -1,4 +1,4 @@
-//! The leader: phase 2 for each command, with many commands under way at once.
+//! The leader role, which runs phase 2 for each command and pipelines several commands.
 
 use super::lease::sent_at;
 use super::{
@@ -11,8 +11,7 @@ use crate::quorum::{Standing, Tally};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// The maximal number of proposals without a quorum that are sent again with a heartbeat. The oldest are sent
-/// first.
+/// The maximum number of unchosen proposals that are resent with each heartbeat, oldest first.
 const AGAIN_MAX: usize = 8;
 
 /// The state of a leader.
@@ -20,33 +19,34 @@ const AGAIN_MAX: usize = 8;
 pub struct Leader {
     /// The slot of the next command.
     pub next: Index,
-    /// The slots in which the leader proposes, or which it knows to be chosen behind a gap.
+    /// The proposals that are in flight, or that are chosen but follow a gap.
     pub open: BTreeMap<Index, Proposal>,
-    /// The commands that wait for the window to move on.
+    /// The commands that are waiting for room in the pipelining window.
     pub queue: VecDeque<Command>,
-    /// For a flaw: the commands that phase 1 reported, which the leader will propose after new ones.
+    /// The commands reported in phase 1 that the `fresh-first` flaw postpones until after new commands.
     pub deferred: Vec<Command>,
     /// The requests that the leader has to answer.
     waiting: BTreeSet<RequestId>,
-    /// The requests whose commands the leader has proposed again for an earlier leader.
+    /// The requests from earlier ballots that this leader has proposed again.
     taken_over: BTreeSet<RequestId>,
     /// The last slot that may have been chosen before this leader's ballot.
     pub(super) inherited: Index,
     /// The next slot at the time of the last heartbeat. All earlier slots should be chosen by the next
     /// heartbeat.
     due: Index,
-    /// The oldest slot that was not chosen in time, and the number of heartbeats since then.
+    /// The oldest slot that is still unchosen a heartbeat interval after its proposal (0 if none), and the number
+    /// of further heartbeats for which it has stayed so.
     stuck: (Index, u32),
-    /// The clock for machines that need the time in the log.
+    /// Generates timestamp entries for state machines that read the time from the log.
     clock: LogClock,
-    /// With leases: the last heartbeat that each node has acknowledged.
+    /// The send time of the last heartbeat that each node has acknowledged. Empty unless leases are enabled.
     pub(super) heard: Vec<u32>,
 }
 
 /// A proposal for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal {
-    /// The nodes that have accepted it.
+    /// The nodes that have accepted the proposal.
     pub accepts: Tally,
     /// Whether the command is known to be chosen.
     pub chosen: bool,
@@ -59,8 +59,8 @@ impl Proposal {
 }
 
 impl MultiPaxos {
-    /// Leads, because a quorum has promised. If a node of the quorum has accepted a command in a slot, this
-    /// command may have been chosen. So the new leader proposes it again.
+    /// Becomes leader after a quorum has promised. Any command that a member of the quorum has accepted may have
+    /// been chosen, so the leader proposes it again.
     pub(super) fn become_leader(
         &mut self,
         turn: &mut Turn<'_>,
@@ -100,13 +100,13 @@ impl MultiPaxos {
             node.send_accept(turn, slot, entry.command);
         }
         leader.progress(node, turn);
-        // Nodes that have nothing to accept hear of the leader, too.
+        // Announce the new leader even if there is nothing to propose.
         leader.send_heartbeats(node, turn, 0);
         self.role = Role::Leader(leader);
     }
 
-    /// Steps down, so that another node can lead. The others hear this leader, and so do not stand for
-    /// election, but the leader does not hear enough of them.
+    /// Steps down when the leader gets too few replies. Otherwise, its heartbeats would keep the other nodes from
+    /// electing a replacement.
     pub(super) fn make_room(&mut self, turn: &mut Turn<'_>) {
         self.become_follower(turn, None);
         // The other nodes can stand for election first.
@@ -137,7 +137,8 @@ impl Node {
         (Entry { term: ballot.into(), command }, false)
     }
 
-    /// Phase 2(a). The leader's own acceptance is a message that waits for the disk, like any other.
+    /// Sends `Accept` to the other nodes (phase 2a). The leader sends its own acceptance to itself as a message, so
+    /// that it also waits for the disk.
     fn send_accept(&self, turn: &mut Turn<'_>, slot: Index, command: Command) {
         let (ballot, chosen) = (self.promised(), self.chosen);
         for to in turn.config.others(turn.me) {
@@ -212,14 +213,15 @@ impl Leader {
         }
     }
 
-    /// Proposes the commands that the flaw has deferred.
+    /// Proposes the commands recovered in phase 1 that the `fresh-first` flaw postponed until after new client
+    /// commands.
     fn propose_deferred(&mut self, node: &mut Node, turn: &mut Turn<'_>) {
         for command in std::mem::take(&mut self.deferred) {
             self.propose(node, turn, command);
         }
     }
 
-    /// Phase 2(a) for a new command, in the next slot.
+    /// Proposes a new command in the next slot (phase 2a).
     fn propose(&mut self, node: &mut Node, turn: &mut Turn<'_>, command: Command) {
         let slot = self.next;
         self.next += 1;
@@ -257,7 +259,7 @@ impl Leader {
         self.progress(node, turn);
     }
 
-    /// Executes the chosen commands up to the first gap, and lets the window move on.
+    /// Executes the chosen commands up to the first gap, and proposes queued commands that now fit in the window.
     fn progress(&mut self, node: &mut Node, turn: &mut Turn<'_>) {
         node.execute(turn, Some(self));
         self.open = self.open.split_off(&(node.chosen + 1));
@@ -291,12 +293,12 @@ impl Leader {
         Continue(())
     }
 
-    /// Whether a client waits here for the answer to a request. The request is then removed from the list.
+    /// Removes a request from the pending set, and returns whether it was there and therefore needs a reply.
     pub(super) fn owes_answer(&mut self, request: RequestId) -> bool {
         self.waiting.remove(&request)
     }
 
-    /// Notes the last heartbeat that a node has acknowledged.
+    /// Records the latest heartbeat that a node has acknowledged.
     pub(super) fn on_heard(&mut self, turn: &mut Turn<'_>, from: NodeId, Heard { ballot, at }: Heard) {
         if let Some(heard) = self.heard.get_mut(from.index()) {
             *heard = at.max(*heard);

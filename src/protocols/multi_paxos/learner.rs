@@ -7,22 +7,22 @@ use crate::machines::Machine;
 use crate::model::{Ballot, Command, Entry, Index, NodeId};
 use std::sync::Arc;
 
-/// The maximal number of slots in one answer.
+/// The maximum number of slots in one reply.
 const BATCH: usize = 64;
 
 /// The slots that a leader has reported as chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Told {
-    /// The leader's ballot: its report is about commands that were accepted in this ballot.
+    /// The leader's ballot. The report applies only to commands accepted in this ballot.
     pub ballot: Ballot,
     /// The last slot up to which all are chosen.
     pub chosen: Index,
-    /// The chosen slots behind the first gap: bit 0 for the second slot after `chosen`.
+    /// A bitmap of the chosen slots after the first gap. Bit 0 represents slot `chosen + 2`.
     pub behind: u64,
 }
 
 impl Told {
-    /// Adds another report of the same leader, or replaces the report by one of a later leader.
+    /// Merges a report from the same ballot, or replaces this report with one from a higher ballot.
     fn hear(&mut self, news: Self) {
         if news.ballot > self.ballot {
             *self = news;
@@ -59,7 +59,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Stores chosen slots, in order, from the first that the node does not know. Slots behind a gap are
+    /// Stores and executes chosen slots, starting at the first slot that the node is missing. Slots after a gap are
     /// ignored.
     pub(super) fn on_chosen(&mut self, turn: &mut Turn<'_>, from: NodeId, slots: &Slots) {
         let first = self.node.chosen + 1;
@@ -112,7 +112,7 @@ impl MultiPaxos {
 }
 
 impl Node {
-    /// Asks a node for chosen slots, from the first on that this node does not know.
+    /// Requests the chosen slots that this node is missing.
     fn ask(&self, turn: &mut Turn<'_>, whom: NodeId) {
         let (ballot, first) = (self.promised(), self.chosen + 1);
         turn.because(Why::AskChosen { whom, first });
@@ -145,8 +145,8 @@ impl Node {
         self.execute(turn, None);
     }
 
-    /// Whether a leader's report covers the command that this node has in a slot. Only one command is
-    /// proposed for a slot in one ballot: if the slot is chosen, this is the command.
+    /// Returns whether a leader has reported this node's entry in `slot` as chosen. Comparing ballots suffices,
+    /// because each ballot proposes only one command per slot.
     pub(super) fn was_told(&self, slot: Index) -> bool {
         let of_ballot = |entry: &Entry| entry.term == self.told.ballot.into();
         self.told.covers(slot) && self.durable.held(slot).is_some_and(of_ballot)
@@ -178,7 +178,7 @@ impl Node {
         }
     }
 
-    /// Executes the next slot, unless the flaw has already executed it.
+    /// Marks the next slot as chosen and executes it, unless the `skips-gaps` flaw has already done so.
     pub(super) fn settle(
         &mut self,
         turn: &mut Turn<'_>,
@@ -200,7 +200,7 @@ impl Node {
         }
     }
 
-    /// For a flaw: executes chosen commands at once, although earlier ones are missing.
+    /// Implements the `skips-gaps` flaw by executing chosen commands even though earlier ones are missing.
     fn skip_gaps(&mut self, turn: &mut Turn<'_>, mut leader: Option<&mut Leader>) {
         let gap = self.chosen + 1;
         let behind: Vec<(Index, Entry)> = self.durable.held_from(gap + 1).collect();

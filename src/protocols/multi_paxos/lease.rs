@@ -1,4 +1,4 @@
-//! Leases: a leader that a quorum has heard recently may answer reads alone.
+//! Leader leases, which let a leader serve reads locally if a quorum has recently acknowledged its heartbeat.
 //!
 //! After a heartbeat, a node promises nothing to other candidates for the shortest election time-out, by its
 //! own clock. The leader counts its lease from the time at which it *sent* the heartbeat. The lease is one
@@ -9,17 +9,17 @@
 use super::{ACCEPT, Config, Leader, MultiPaxos, Node, Role, Turn};
 use crate::model::{LocalTime, NodeId, Op, Outcome};
 
-/// Times are sent in whole milliseconds, rounded down, and begin with 1. 0 means never.
+/// Microseconds per millisecond. Heartbeats carry their time in whole milliseconds plus 1, so that 0 can mean "never".
 const MS: u64 = 1_000;
 
-/// The time of a heartbeat in the form in which it is sent; 0 without leases.
+/// Encodes a heartbeat's send time for the message, or returns 0 if leases are disabled.
 pub(super) fn sent_at(config: &Config, now: LocalTime) -> u32 {
     config.lease.map_or(0, |_| u32::try_from(now.0 / MS + 1).unwrap_or(u32::MAX))
 }
 
 impl Node {
-    /// Binds the node to promise nothing for a while, except to `to`. (If there is a new leader, the one to
-    /// which the node was bound before has already lost its lease.)
+    /// Grants a lease, during which the node makes promises only to `to`. Replacing an earlier grant is safe,
+    /// because the old lease has expired if there is a new leader.
     pub(super) fn bind(&mut self, config: &Config, now: LocalTime, to: Option<NodeId>) {
         if config.lease.is_some() {
             self.bound = (now + config.set.election.least, to);
@@ -28,8 +28,8 @@ impl Node {
 }
 
 impl MultiPaxos {
-    /// Whether the node may not promise anything to a candidate yet, because it has granted a lease. A leader
-    /// is bound by its own lease, because the nodes that have granted it do not help other candidates either.
+    /// Returns whether a lease forbids this node from making a promise to `candidate`. A leader is also bound by
+    /// its own lease, like the nodes that granted it.
     pub(super) fn is_bound(&self, turn: &Turn<'_>, candidate: NodeId) -> bool {
         let (until, to) = self.node.bound;
         let has_lease = matches!(&self.role, Role::Leader(leader) if leader.has_lease(turn));
@@ -38,14 +38,14 @@ impl MultiPaxos {
 }
 
 impl Leader {
-    /// The answer to a read, if the leader may give it alone. For this, the leader needs a lease, and must
-    /// have executed all commands that may have been chosen before its ballot.
+    /// Serves a read locally, or returns `None` if that is not allowed. The leader needs a lease, and must have
+    /// executed all commands that may have been chosen before its ballot.
     pub(super) fn read_under_lease(&self, node: &Node, turn: &Turn<'_>, op: Op) -> Option<Outcome> {
         let may = self.has_lease(turn) && node.chosen >= self.inherited;
         node.machine.read(op).filter(|_| may)
     }
 
-    /// Whether an accept quorum has acknowledged a heartbeat that was sent less than the time of a lease ago.
+    /// Returns whether an accept quorum has acknowledged a heartbeat sent within the lease duration.
     fn has_lease(&self, turn: &Turn<'_>) -> bool {
         let Some(lease) = turn.config.lease else { return false };
         let mut heard = self.heard.clone();

@@ -5,13 +5,13 @@ use crate::model::declare::{messages, variants};
 use crate::model::{self, Ballot, Base, Command, Entry, Fact, Forge, Forgery, Index};
 use std::sync::Arc;
 
-/// Some slots with their entries, in order. A single one, as under load, needs no allocation. Many are shared
-/// by the message, its copies and the write.
+/// An ordered list of slots and their entries. The common case of one slot needs no allocation, and longer lists
+/// are shared between messages and disk writes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Slots {
     /// One slot.
     One((Index, Entry)),
-    /// None, or several.
+    /// Any number of slots other than one.
     Many(Arc<[(Index, Entry)]>),
 }
 
@@ -155,7 +155,7 @@ messages! {
     }
 }
 
-/// The number of a slot; 0 for none.
+/// Returns the index of a slot, or 0 for `None`.
 fn end(slot: Option<&(Index, Entry)>) -> Index {
     slot.map_or(Index(0), |(slot, _)| *slot)
 }
@@ -171,11 +171,11 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // Each ballot is used only once, also after a crash. Nodes that have any state on disk respect a
-            // lease after a restart, too.
+            // A ballot must never be reused, even after a crash. A restarted node also honours leases, provided
+            // that it has some state on disk.
             Self::Prepare(_) | Self::Promise(_) | Self::Accepted(_) | Self::Heard(_) => true,
-            // The leader's ballot has been on disk since phase 1. The leader accepts its own proposal by a
-            // message to itself. A quorum has chosen commands on disk.
+            // These need not wait for the disk. The leader persisted its ballot in phase 1, its own acceptance is a
+            // separate message, and chosen commands are already on a quorum's disks.
             Self::Accept(_)
             | Self::Nack(_)
             | Self::Heartbeat(_)

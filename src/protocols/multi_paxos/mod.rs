@@ -127,5 +127,5 @@ pub use why::Why;
 
 use crate::model;
 
-/// A step of a server.
+/// The context through which a server emits effects during one step.
 type Turn<'a> = model::Turn<'a, MultiPaxos>;

@@ -1,5 +1,4 @@
-//! A node: the entry point for all inputs, the comparison of ballots, and the table that assigns messages to
-//! roles.
+//! The Multi-Paxos node, which receives all inputs, checks their ballots and dispatches messages to the roles.
 
 use super::{
     ACCEPT, Candidate, Config, Durable, Leader, Message, Nack, Office, SPEC, Timer, Told, Turn, Why, Write,
@@ -18,12 +17,12 @@ use std::collections::BTreeSet;
 pub enum Role {
     /// The node proposes nothing, and waits for a leader.
     Follower {
-        /// The leader that the node hears, if any.
+        /// The current leader, if the node knows it.
         leader: Option<NodeId>,
     },
     /// Phase 1: the node asks for promises.
     Candidate(Candidate),
-    /// Phase 2, for one command after another: the node orders the commands.
+    /// The node orders commands by running phase 2 for each of them.
     Leader(Leader),
 }
 
@@ -33,13 +32,13 @@ pub struct Node {
     pub(super) durable: Durable,
     /// The slots that a leader has reported as chosen.
     pub(super) told: Told,
-    /// The last slot up to which the node knows all to be chosen, and has executed them.
+    /// The highest slot up to which all commands are known to be chosen and have been executed.
     pub(super) chosen: Index,
     pub(super) machine: Machine,
-    /// For a flaw: the slots behind a gap that the node has executed.
+    /// The slots after a gap that the node has executed. Empty unless the `skips-gaps` flaw is enabled.
     pub(super) ahead: BTreeSet<Index>,
-    /// With leases: the time until which the node promises nothing, and the node to which this does not
-    /// apply.
+    /// The expiry time and holder of the lease that this node granted. Until it expires, the node makes promises
+    /// only to the holder.
     pub(super) bound: (LocalTime, Option<NodeId>),
 }
 
@@ -178,8 +177,8 @@ impl Protocol for MultiPaxos {
 }
 
 impl MultiPaxos {
-    /// Refuses messages of a ballot below the promise (P1a). Only the node that is named in a ballot may use
-    /// it, and an answer counts only for its own ballot. Returns whether the message is to be handled.
+    /// Returns whether the message's ballot allows it to be handled. Ballots below the promised ballot are rejected
+    /// (P1a). Only a ballot's owner may use it, and a reply counts only for its own ballot.
     fn passes_gate(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
         let (ballot, promised) = (message.ballot(), self.node.promised());
         match message {
@@ -266,7 +265,7 @@ impl MultiPaxos {
                     self.make_room(turn);
                 }
             }
-            // A user can let any timer run out, even one that was never set.
+            // A user can fire any timer, even one that was never set.
             (Role::Leader(_), Timer::Election)
             | (Role::Follower { .. } | Role::Candidate(_), Timer::Heartbeat) => {
                 turn.because(Why::IgnoreTimer {});
@@ -303,10 +302,10 @@ impl MultiPaxos {
         self.role = Role::Follower { leader };
     }
 
-    /// Checks conditions on a single node that must hold after every step.
+    /// Asserts the single-node invariants, which must hold after every step.
     ///
     /// # Panics
-    /// If a condition does not hold, which is a bug in this module.
+    /// Panics if an invariant is violated, which indicates a bug in this module.
     pub fn invariants(&self, config: &Config) {
         let Self { me, node, role } = self;
         node.invariants(config);

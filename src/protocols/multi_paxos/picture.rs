@@ -1,4 +1,4 @@
-//! The picture of Multi-Paxos: a ring of servers, beside their logs, which may have holes.
+//! The diagram layout for Multi-Paxos: a ring of servers next to their logs, which may have gaps.
 
 use super::{ACCEPT, PREPARE};
 use crate::model::picture::{Label, Layout};

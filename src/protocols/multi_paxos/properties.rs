@@ -1,12 +1,12 @@
-//! A point: a leader's later command is executed without an earlier one.
+//! A coverage check that detects when a leader's command is executed without one of its earlier commands.
 
 use crate::check::Sometimes;
 use crate::model::{Entry, Index, Inspection, NodeId, PropertyWord, RequestId};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// A node executes a command of a leader without another one that the same leader proposed earlier in the
-/// same epoch. Agreement allows this; primary order (Zab, §III-A) does not.
+/// Detects that a node executes a leader's command without having executed a command that the same leader proposed
+/// earlier in the same epoch. Agreement allows this, but primary order (Zab, §III-A) does not.
 ///
 /// A command belongs to the leader that proposed it first, even if others propose it again.
 #[derive(Clone, Debug, Default)]
@@ -16,9 +16,10 @@ pub struct Overtaken {
     first: BTreeMap<RequestId, (u32, u32)>,
     /// The number of commands that the leader of each epoch has proposed.
     proposed: BTreeMap<u32, u32>,
-    /// For each node, the last epoch that it led, and the index up to which its log has been read for it.
+    /// For each node, the last epoch that it led and the last log index scanned for proposals in that epoch.
     read: Vec<(u32, Index)>,
-    /// For each node and epoch, the number of the leader's commands up to the last one executed.
+    /// For each (node, epoch), the 1-based position of the furthest command that the node has executed, in the
+    /// order in which that epoch's leader proposed them.
     executed: BTreeMap<(NodeId, u32), u32>,
     /// The last slot that each node has executed.
     slots: Vec<Index>,

@@ -1,4 +1,4 @@
-//! The rounds of Multi-Paxos, and the words for them in a sequence diagram.
+//! The rounds of Multi-Paxos and their labels in sequence diagrams.
 
 use super::{ACCEPT, PREPARE};
 use crate::model::rounds::{Ending, Needs, RoundKind, RoundTable};

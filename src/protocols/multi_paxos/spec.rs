@@ -1,4 +1,4 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::machines::{MACHINE, Offered};
@@ -6,7 +6,7 @@ use crate::model::declare::{flaws, number, phases, range, roles, settings, span,
 use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of Multi-Paxos.
+/// The static description of Multi-Paxos.
 pub const SPEC: Spec = Spec {
     id: "multi-paxos",
     name: text!("name", "Multi-Paxos"),

@@ -1,4 +1,4 @@
-//! The acceptor: the cluster's memory. All its state is on its disk.
+//! The acceptor role, which stores promises and accepted proposals. All of its state is durable.
 
 use super::{Accept, Accepted, Durable, Nack, Prepare, Promise, Turn, Why, Write};
 use crate::model::{Ballot, Command, NodeId, NodeSet};
@@ -85,7 +85,7 @@ impl Acceptor {
         turn.tell(to, Accepted { ballot, command });
     }
 
-    /// §2.3: "The learner could ask the acceptors what proposals they have accepted."
+    /// Replies to a learner's query with the last accepted proposal, if any (Paxos Made Simple §2.3).
     pub(super) fn on_learn(&self, turn: &mut Turn<'_>, from: NodeId) {
         match self.disk.accepted {
             None => turn.because(Why::NothingAccepted { to: from }),
@@ -97,7 +97,8 @@ impl Acceptor {
     }
 }
 
-/// A refusal is only an optimisation: without it, the proposer gives up the ballot after a time-out.
+/// Sends a nack if nacks are enabled. This is only an optimisation, because the proposer otherwise abandons the
+/// ballot after a timeout.
 fn refuse(turn: &mut Turn<'_>, to: NodeId, nack: Nack) {
     if turn.config.set.nack {
         turn.send(to, nack);

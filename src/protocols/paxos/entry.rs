@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for Paxos: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::{ACCEPT, PREPARE, Paxos, Set};
 use crate::catalogue::{About, Details, Listed, Problem, Sandbox, StateKind, scenarios};
@@ -41,7 +41,6 @@ impl Listed for Paxos {
                 ),
             ],
         },
-        // The phases: prepare, accept.
         properties: || {
             vec![
                 Box::new(Agreement::new(&AGREEMENT).resting_on(PREPARE, ACCEPT)),

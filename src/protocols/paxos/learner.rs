@@ -5,11 +5,11 @@ use crate::model::{Ballot, Command, Index, NodeId};
 use crate::quorum::{Standing, Tally};
 use std::collections::BTreeMap;
 
-/// The maximal number of ballots that are counted at the same time. Older ballots are not needed: a value
-/// that was chosen in one of them is proposed again in the newer ones.
+/// The maximum number of ballots tallied at once. Older ballots can be dropped, because newer ballots propose any
+/// chosen value again.
 const BALLOTS_MAX: usize = 8;
 
-/// After this number of questions without a new ballot, the node proposes in order to learn.
+/// The number of queries that may reveal no new ballot before the node starts a proposal to learn the outcome.
 const VAIN_MAX: u8 = 2;
 
 /// A learner. It forgets everything in a crash, and then asks the acceptors.
@@ -17,7 +17,7 @@ const VAIN_MAX: u8 = 2;
 pub(super) struct Learner {
     decided: Option<Command>,
     counts: BTreeMap<Ballot, Count>,
-    /// The number of questions since the learner last heard of a new ballot.
+    /// The number of queries to the acceptors since the learner last saw a new ballot.
     asked: u8,
 }
 
@@ -76,7 +76,8 @@ impl Learner {
         }
     }
 
-    /// The ballot for which an acceptance is counted: its own, except with the flaw.
+    /// Returns the ballot under which an acceptance is tallied. This is its own ballot unless the
+    /// `counts-across-ballots` flaw is enabled.
     fn place(&self, turn: &Turn<'_>, ballot: Ballot, command: Command) -> Ballot {
         let same = || self.counts.iter().find(|(_, count)| count.command == command);
         match turn.config.flaws.counts_across_ballots {
@@ -96,7 +97,7 @@ impl Learner {
         turn.tell(turn.config.acceptors, Learn {});
     }
 
-    /// Whether the learner has asked several times, and the answers still do not show a choice.
+    /// Returns whether repeated queries have found accepted proposals but no chosen value.
     pub(super) fn asked_in_vain(&self) -> bool {
         self.asked > VAIN_MAX && !self.counts.is_empty()
     }

@@ -75,7 +75,7 @@ impl model::Message for Message {
     fn brief(&self) -> Fact {
         let mut fact = self.fact();
         if let Self::Promise(Promise { accepted: None, .. }) = self {
-            // The trace has a place for the value, although there is none and nothing is shown.
+            // The trace record has a slot for the value, even though this promise has no value to show.
             fact.args[2] = Option::<Value>::None.pack();
         }
         fact
@@ -87,7 +87,7 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // Each ballot is used only once, also after a crash of its proposer.
+            // Each ballot must be used only once, even if its proposer crashes.
             Self::Prepare(_) | Self::Promise(_) | Self::Accepted(_) => true,
             Self::Accept(_) | Self::Nack(_) | Self::Learn(_) => false,
         }

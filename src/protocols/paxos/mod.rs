@@ -102,9 +102,9 @@ type Turn<'a> = model::Turn<'a, Paxos>;
 pub struct Durable {
     /// The highest ballot promised.
     pub promised: Ballot,
-    /// The proposal accepted last.
+    /// The most recently accepted proposal.
     pub accepted: Option<(Ballot, Command)>,
-    /// The last round of the node's own proposer, so that it uses no ballot twice.
+    /// The last round that this node's proposer started. It is stored so that no ballot is reused.
     pub round: u32,
 }
 
@@ -119,7 +119,7 @@ pub enum Write {
     Round(u32),
 }
 
-/// Everything fixed for a run.
+/// The configuration, which is constant during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
@@ -130,7 +130,7 @@ pub struct Config {
     flaws: Flaws,
 }
 
-/// A node: three roles that run side by side.
+/// A Paxos node, which combines an acceptor, a proposer and a learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Paxos {
     me: NodeId,
@@ -286,7 +286,7 @@ impl Paxos {
         }
     }
 
-    /// An acceptance is counted by the learner, and by the proposer of its ballot.
+    /// Passes an acceptance to the learner, and to the proposer if it owns the ballot.
     fn on_accepted(&mut self, turn: &mut Turn<'_>, from: NodeId, answer: &Accepted) {
         let Accepted { ballot, command } = *answer;
         let mine = self.proposer.proposed().is_some_and(|(own, _)| own == ballot);
@@ -388,7 +388,7 @@ impl model::Durable for Durable {
     }
 }
 
-/// The answer to a client whose request was `command`, when `chosen` is chosen.
+/// Returns the reply to a client that requested `command`, given that `chosen` was chosen.
 fn outcome(command: Command, chosen: Command) -> Outcome {
     if command == chosen { Outcome::Done } else { Outcome::Value(chosen.op.value()) }
 }

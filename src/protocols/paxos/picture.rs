@@ -1,4 +1,4 @@
-//! The picture of Paxos: proposers and acceptors as cards, and the chosen value.
+//! The diagram layout for Paxos: cards for the proposers and acceptors, and the chosen value.
 
 use super::{ACCEPT, Config, PREPARE, Paxos};
 use crate::model::picture::{Body, Card, Chip, Group, Label, Layout};
@@ -13,7 +13,7 @@ const LABELS: &[Label] = &[
     Label::new("Nack", text!("no: promised {promised}")),
 ];
 
-/// Proposers and acceptors stand apart unless a node is both.
+/// Returns the layout, which groups proposers and acceptors separately unless a node has both roles.
 pub(super) fn layout(config: &Config) -> Layout {
     let nodes = config.rule.nodes();
     let cards = |nodes, title| Group::new(nodes, Body::Card).titled(title);

@@ -1,4 +1,4 @@
-//! The proposer: looks for a ballot in which a quorum promises, and then accepts.
+//! The proposer role, which tries ballots until a quorum promises and a quorum accepts.
 
 use super::{
     ACCEPT, Accept, Durable, Nack, PREPARE, Prepare, Promise, Role, Timer, Turn, Why, Write, outcome,
@@ -6,13 +6,13 @@ use super::{
 use crate::model::{Ballot, Command, Gathering, NodeId, Op, Outcome, Span, SpanRange};
 use crate::quorum::{Standing, Tally};
 
-/// How often the back-off doubles at most.
+/// The maximum number of times that the backoff doubles.
 const DOUBLINGS_MAX: u8 = 4;
 
-/// A proposer. In a crash it forgets the clients that wait.
+/// The proposer's state. Its pending client requests are lost in a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Proposer {
-    /// The requests that wait here for the outcome. The value of the first write is the proposer's own value.
+    /// The client requests that are waiting for the outcome. The first write supplies the proposer's own value.
     requests: Vec<Command>,
     /// The highest ballot that the proposer has heard of.
     heard: Ballot,
@@ -26,7 +26,7 @@ enum Attempt {
     Idle,
     /// The proposer backs off before the next round.
     Waiting,
-    /// Phase 1.
+    /// The proposer is collecting promises (phase 1).
     Preparing {
         ballot: Ballot,
         promises: Tally,
@@ -35,7 +35,7 @@ enum Attempt {
         /// The number of clients that were waiting when the ballot began.
         asked: usize,
     },
-    /// Phase 2.
+    /// The proposer is collecting acceptances (phase 2).
     Proposing {
         ballot: Ballot,
         command: Command,
@@ -104,7 +104,7 @@ impl Proposer {
         self.lost as u32
     }
 
-    /// Notes a request that waits. A repeated request waits only once.
+    /// Adds a request to the pending requests unless it is a duplicate.
     pub(super) fn note(&mut self, command: Command) {
         if !self.requests.contains(&command) {
             self.requests.push(command);
@@ -126,14 +126,13 @@ impl Proposer {
         }
     }
 
-    /// §2.3: "If a learner needs to know whether a value has been chosen, it can have a proposer
-    /// issue a proposal."
+    /// Starts a ballot only to find out whether a value has been chosen (Paxos Made Simple §2.3).
     pub(super) fn find_out(&mut self, turn: &mut Turn<'_>, disk: &mut Durable) {
         turn.because(Why::ProposeToLearn {});
         self.start_round(turn, disk);
     }
 
-    /// Phase 1(a). The round is on disk before any other node hears of the ballot.
+    /// Starts phase 1(a). The round is persisted before any other node sees the ballot.
     fn start_round(&mut self, turn: &mut Turn<'_>, disk: &mut Durable) {
         let round = disk.round.max(self.heard.round()).saturating_add(1);
         let ballot = Ballot::new(round, turn.me);
@@ -178,7 +177,8 @@ impl Proposer {
         }
     }
 
-    /// Phase 2(a), with the value that P2c requires.
+    /// Starts phase 2(a) by proposing the highest-ballot value reported in the promises, or a client's value if
+    /// none was reported (invariant P2c).
     fn propose(
         &mut self,
         turn: &mut Turn<'_>,
@@ -209,9 +209,9 @@ impl Proposer {
         turn.tell(turn.config.acceptors, Accept { ballot, command });
     }
 
-    /// A quorum had accepted nothing when it promised, so no value was chosen then. This is the answer to
-    /// clients that asked before the ballot began. A client that asked later may have heard of a choice made
-    /// since, and needs a ballot that begins after its request.
+    /// Replies to pending reads that no value is chosen, because the quorum had accepted nothing when it promised.
+    /// This is valid only for reads that arrived before the ballot began. A later client may know of a value chosen
+    /// since then, so its read needs a new ballot.
     fn answer_nothing(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, ballot: Ballot, asked: usize) {
         turn.because(Why::NothingToPropose { ballot });
         self.stop(turn);
@@ -295,15 +295,15 @@ impl Proposer {
         self.start_round(turn, disk);
     }
 
-    /// The time to wait. With back-off, the range widens with every failed round, so that one of two
-    /// competing proposers gets far enough ahead (§2.4 proposes to elect a distinguished proposer instead).
+    /// Returns the range of the retry timeout. With backoff, the range widens after every failed round, so that one
+    /// of two competing proposers gets far enough ahead (§2.4 suggests electing a distinguished proposer instead).
     fn patience(&self, turn: &Turn<'_>) -> SpanRange {
         let SpanRange { least, most } = turn.config.set.retry;
         let doublings = if turn.config.set.backoff { self.lost.min(DOUBLINGS_MAX) } else { 0 };
         SpanRange { least, most: Span(most.0 << doublings) }
     }
 
-    /// The outcome is known: stops, and answers all clients that wait here.
+    /// Stops proposing and replies to all waiting clients, now that the chosen value is known.
     pub(super) fn settle(&mut self, turn: &mut Turn<'_>, chosen: Command) {
         if self.attempt != Attempt::Idle {
             turn.because(Why::Stop { value: chosen.op.value() });

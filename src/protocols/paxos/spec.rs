@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, MeetRule, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of single-decree Paxos.
+/// The static description of single-decree Paxos.
 pub const SPEC: Spec = Spec {
     id: "paxos",
     name: text!("name", "Paxos"),

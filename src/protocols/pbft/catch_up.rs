@@ -1,4 +1,4 @@
-//! Checkpoints (§4.3), and the repair of what was lost.
+//! Checkpoints (§4.3) and recovery from lost messages.
 
 use super::messages::{Checkpoint, Status, Transfer};
 use super::store::Write;
@@ -8,7 +8,7 @@ use crate::model::{Command, Fingerprint, Index, Log, NodeId, NodeSet};
 use std::collections::BTreeMap;
 use std::hash::{Hash as _, Hasher as _};
 
-/// The place of a checkpoint in the log, and the digest of all requests up to there.
+/// A checkpoint's sequence number and the digest of all requests up to that number.
 pub(super) type Mark = (Index, u64);
 
 /// The checkpoints that are not stable yet.
@@ -16,7 +16,7 @@ pub(super) type Mark = (Index, u64);
 pub(super) struct Checkpoints {
     /// The digest of all executed requests.
     digest: u64,
-    /// The replica's last own checkpoint.
+    /// The latest checkpoint that this replica took.
     own: Mark,
     signers: BTreeMap<Mark, NodeSet>,
 }
@@ -44,7 +44,7 @@ impl Checkpoints {
 }
 
 impl Pbft {
-    /// Notes the request that was just executed, and broadcasts a checkpoint if one is due.
+    /// Records the request that was just executed, and broadcasts a checkpoint if one is due.
     pub(super) fn checkpoint(&mut self, turn: &mut Turn<'_>, command: Command) {
         let n = self.executed();
         if self.checkpoints.note(n, command, turn.config) && n > self.disk.stable {
@@ -88,7 +88,7 @@ impl Pbft {
         let (view, executed, others) = (self.disk.view, self.executed(), turn.config.others(turn.me));
         turn.because(Why::Status { executed });
         turn.set_timer(Timer::Status, turn.config.set.status);
-        // After a restart, it has not counted its own checkpoint yet.
+        // After a restart, the replica has not counted its own checkpoint yet.
         self.count_checkpoint(turn, turn.me, self.checkpoints.own);
         let status = Status {
             view,

@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! PBFT's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::view_change::DOUBLINGS_MAX;
 use super::{COMMIT, PREPARE, Pbft, SPEC, Set, VIEW_CHANGE};
@@ -49,7 +49,8 @@ impl Listed for Pbft {
         },
         goals: |setup| {
             let set = Set::of(setup.settings);
-            // The lightest primaries may fail in a row, after views that have doubled the time-out already.
+            // The primaries with the lowest weights may fail in succession, after earlier views have already
+            // doubled the timeout.
             let failing = survival_by_votes(setup.rule, &[PREPARE, COMMIT, VIEW_CHANGE]).largest.len();
             let views = 2 + failing.max(setup.rule.nodes() / 3) as u32;
             let waits: u64 = (0..views).map(|view| set.timeout.0 << view.min(DOUBLINGS_MAX)).sum();

@@ -1,4 +1,4 @@
-//! The conditions on a single replica that hold after every step, whatever the others send. No flaw breaks one.
+//! Single-replica invariants. They hold after every step, regardless of received messages and enabled flaws.
 
 use super::store::Durable;
 use super::{COMMIT, Config, PREPARE, Pbft};
@@ -6,7 +6,7 @@ use crate::model::{Index, NodeId, SignedVote};
 use std::collections::BTreeSet;
 
 impl Pbft {
-    /// Panics if a condition does not hold, which is a bug in this module.
+    /// Panics if an invariant is violated, which indicates a bug in this module.
     pub(super) fn invariants(&self, me: NodeId, config: &Config) {
         self.votes_are_sound(me, config);
         self.view_is_sound(me, config);
@@ -64,7 +64,7 @@ impl Pbft {
     }
 }
 
-/// The prepare for the same request, number and view.
+/// Returns the prepare vote with the same request, sequence number and view as `vote`.
 fn as_prepare(vote: &SignedVote) -> SignedVote {
     SignedVote::new(vote.slot, vote.round, PREPARE as u8, vote.command)
 }

@@ -79,7 +79,7 @@ variants! {
     }
 }
 
-/// The messages that a liar cannot change.
+/// The messages that a Byzantine node cannot alter.
 pub(super) const PASSED_ON: &[&str] = &["Request", "NewView", "Status", "Transfer"];
 
 messages! {
@@ -106,7 +106,7 @@ impl model::Message for Message {
     }
 
     fn promises(&self) -> bool {
-        // All others have a signature of the sender in them.
+        // All other messages contain the sender's signature.
         !matches!(self, Self::Request(_))
     }
 
@@ -129,7 +129,7 @@ impl model::Message for Message {
                 *digest ^= u64::from(how == Forgery::Value);
                 how == Forgery::Value
             }
-            // Its certificates are signed by others.
+            // The certificates cannot be forged, because other replicas signed them.
             Self::ViewChange(change) => how.shift(&mut change.view, 1),
             Self::Request(_) | Self::NewView(_) | Self::Status(_) | Self::Transfer(_) => false,
         }

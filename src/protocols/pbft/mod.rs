@@ -86,7 +86,7 @@ use why::Why;
 
 type Turn<'a> = model::Turn<'a, Pbft>;
 
-/// Everything fixed for a run.
+/// The configuration, which is constant during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
@@ -94,7 +94,7 @@ pub struct Config {
     flaws: Flaws,
 }
 
-/// A replica.
+/// A PBFT replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pbft {
     disk: Durable,
@@ -102,13 +102,12 @@ pub struct Pbft {
     /// The prepares and commits after the stable checkpoint. A pre-prepare is the prepare of a view's primary.
     book: Book,
     checkpoints: Checkpoints,
-    /// The latest view change of each replica.
+    /// The latest view-change message from each replica.
     changes: BTreeMap<NodeId, ViewChange>,
-    /// The number of views that it has left since it last executed the request that it waited for.
+    /// The number of view changes that this replica has started since it last executed its oldest pending request.
     failures: u32,
-    /// Whether its view timer runs.
     is_timing: bool,
-    /// Whether it is the primary of its view, which may not have begun yet.
+    /// Whether this replica is the primary of its current view, even if that view has not begun yet.
     is_primary: bool,
     is_twin: bool,
 }
@@ -228,12 +227,12 @@ impl Pbft {
         self.disk.log.last_index()
     }
 
-    /// The last number for which it signs votes before the next checkpoint is stable.
+    /// Returns the highest sequence number for which the replica may vote until the next checkpoint is stable.
     fn high_water(&self, config: &Config) -> Index {
         self.disk.stable + 2 * config.set.checkpoint
     }
 
-    /// Does all that its state calls for.
+    /// Performs any view changes, ordering and execution that the current state allows.
     fn advance(&mut self, turn: &mut Turn<'_>) {
         self.follow_view_changes(turn);
         while self.order_next(turn) || self.execute_next(turn) {}

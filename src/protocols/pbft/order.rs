@@ -7,7 +7,8 @@ use crate::byzantine::{Heard, Tally};
 use crate::model::{Command, Entry, Index, NodeId, Phase, SignedVote, Term, Value};
 
 impl Pbft {
-    /// A backup passes a request on to all. So does a primary that is asked again, as its client lacks answers.
+    /// Handles a client request. A backup forwards it to all replicas. The primary also forwards a retried request,
+    /// because the client is missing replies.
     pub(super) fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
         let heard = self.service.hear(command, turn);
         if heard == Heard::New && self.is_primary && !self.disk.is_changing {
@@ -24,7 +25,7 @@ impl Pbft {
 
     pub(super) fn on_vote(&mut self, turn: &mut Turn<'_>, from: NodeId, vote: SignedVote) {
         let (n, view) = (vote.slot, vote.round);
-        // Votes a little above the high water mark are kept: the sender's checkpoint may be stable before the own one.
+        // Keep votes slightly above the high watermark, because the sender's checkpoint may become stable before ours.
         if n <= self.disk.stable || n > self.high_water(turn.config) + 2 * turn.config.set.checkpoint {
             return turn.because(Why::IgnoredOutside { from, n });
         }
@@ -41,7 +42,8 @@ impl Pbft {
         self.consider(turn, n);
     }
 
-    /// As the primary, gives the next number to a request that has none in this view. Returns whether there was one.
+    /// On the primary, assigns the next sequence number to a request that is not yet ordered in this view. Returns
+    /// whether it assigned a number.
     pub(super) fn order_next(&mut self, turn: &mut Turn<'_>) -> bool {
         if !self.is_primary || self.disk.is_changing || self.service.waiting.is_empty() {
             return false;
@@ -53,7 +55,7 @@ impl Pbft {
             |command: &Command| ordered().any(|vote| vote.slot > executed && vote.command == Some(*command));
         let next = self.service.waiting.iter().find(|command| !has_number(command));
         let Some(&request) = next.filter(|_| n <= self.high_water(turn.config)) else { return false };
-        // A twin begins with a request of its own, so that it and its node give different numbers.
+        // A twin first orders a request of its own, so that its sequence numbers conflict with the original node's.
         let is_own = self.is_twin && self.disk.stable == Index(0) && ordered().next().is_none();
         let command = if is_own { Command::empty_block(Value::of_proposer(turn.me, true)) } else { request };
         turn.because(Why::PrePrepare { n, view });
@@ -63,13 +65,13 @@ impl Pbft {
         true
     }
 
-    /// Takes the steps for all numbers that it holds votes for.
+    /// Sends any prepare and commit votes that are due, for every sequence number after the stable checkpoint.
     pub(super) fn consider_all(&mut self, turn: &mut Turn<'_>) {
         let last = self.book.after(self.disk.stable).last().map_or(Index(0), |(vote, _)| vote.slot);
         (self.disk.stable + 1).through(last).for_each(|n| self.consider(turn, n));
     }
 
-    /// Prepares and commits for a number, as far as the votes allow.
+    /// Sends the prepare and the commit for sequence number `n`, if the received votes allow it.
     fn consider(&mut self, turn: &mut Turn<'_>, n: Index) {
         let (view, config) = (self.disk.view, turn.config);
         if self.disk.is_changing || n > self.high_water(config) {
@@ -104,7 +106,7 @@ impl Pbft {
         }
     }
 
-    /// Signs a prepare. That of the primary is known from its new view, and is not sent.
+    /// Signs and broadcasts a prepare. The primary's prepare is not sent, because its new-view message implies it.
     pub(super) fn prepare(&mut self, turn: &mut Turn<'_>, n: Index, command: Command) {
         let vote = self.sign(turn, n, PREPARE, command);
         if !self.is_primary {
@@ -112,7 +114,7 @@ impl Pbft {
         }
     }
 
-    /// Its vote in a phase for a number, in its view.
+    /// Returns this replica's vote for sequence number `n` in the given phase of the current view.
     pub(super) fn own(&self, n: Index, phase: Phase) -> Option<SignedVote> {
         let this_view = self.disk.signed.iter().rev().take_while(|vote| vote.round == self.disk.view);
         this_view.copied().find(|vote| (vote.slot, usize::from(vote.phase)) == (n, phase))
@@ -125,7 +127,7 @@ impl Pbft {
         vote
     }
 
-    /// Executes the next number if it is committed, in whatever view. Returns whether it was.
+    /// Executes the next request if it was committed in any view. Returns whether a request was executed.
     pub(super) fn execute_next(&mut self, turn: &mut Turn<'_>) -> bool {
         let (n, rule) = (self.executed() + 1, &turn.config.rule);
         let is_committed = |(_, signers): &Tally| rule.is_quorum(COMMIT, *signers);
@@ -147,12 +149,13 @@ impl Pbft {
         true
     }
 
-    /// Adds an entry to the log, and answers its client.
+    /// Appends an entry to the log, executes it and replies to its client.
     pub(super) fn execute(&mut self, turn: &mut Turn<'_>, entry: Entry) {
-        // A later number may have been committed in an earlier view, but the terms of a log never fall.
+        // A later sequence number may have been committed in an earlier view, but terms in a log must never decrease.
         let entry = Entry { term: entry.term.max(self.disk.log.last_term()), ..entry };
         turn.persist(&mut self.disk, Write::Execute(entry));
-        // Its timers are for the request that has waited longest (§4.4), or a primary could starve it by ordering others.
+        // The timers track the oldest pending request (§4.4). Otherwise, a primary could starve it by ordering
+        // other requests.
         let is_awaited = self.service.waiting.front().is_none_or(|oldest| *oldest == entry.command);
         if self.service.execute(self.executed(), entry, turn) && !self.disk.is_changing && is_awaited {
             self.failures = 0;

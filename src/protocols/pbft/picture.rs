@@ -1,4 +1,4 @@
-//! The picture of PBFT: a ring of replicas, each with its last requests, beside the weights behind each vote.
+//! The diagram layout for PBFT: a ring of replicas with their latest requests, next to the weighted vote tallies.
 
 use super::{COMMIT, PREPARE, Pbft};
 use crate::byzantine::{chip, last_chips};
@@ -16,7 +16,7 @@ pub(super) fn layout() -> Layout {
     layout.quorum(PREPARE, text!("prepares for {value}")).quorum(COMMIT, text!("commits for {value}"))
 }
 
-/// The last two requests; the next one counts among them if it is prepared.
+/// Adds the replica's last two requests to its card, counting the next request if it is already prepared.
 pub(super) fn card(node: &Pbft, card: &mut Card) {
     let next = node.disk.prepared.get(&(node.executed() + 1));
     let prepared = next.and_then(|vote| Some(chip(vote.slot, vote.command?).pending()));

@@ -1,4 +1,4 @@
-//! The rounds of PBFT, and the words for them in a sequence diagram.
+//! The rounds of PBFT and their labels in sequence diagrams.
 
 use super::{COMMIT, PREPARE, VIEW_CHANGE};
 use crate::model::rounds::{Ending, Needs, RoundKind, RoundTable};

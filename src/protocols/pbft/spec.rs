@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers, settings and flaws, and their names.
+//! The static description of the protocol: its phases, roles, timers, settings and flaws, with their display names.
 
 use super::messages::PASSED_ON;
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, roles, settings, span, timers};
 use crate::model::{ArgKind, Byzantine, Epoch, MeetRule, Source, Span, Spec};
 
-/// The fixed properties of PBFT.
+/// The static description of PBFT.
 pub(super) const SPEC: Spec = Spec {
     id: "pbft",
     name: text!("name", "PBFT"),

@@ -1,4 +1,4 @@
-//! The disk of a replica.
+//! A replica's durable state.
 
 use super::messages::NewView;
 use crate::model::{self, Entry, Index, Log, SignedVote};
@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
     pub(super) view: u32,
-    /// Whether it has left the earlier views, and this one has not begun for it.
+    /// Whether the replica has left all earlier views but has not yet entered `view`.
     pub(super) is_changing: bool,
-    /// The start of the view that it is in; `None` in view 0, and while it is changing.
+    /// The new-view message that started the current view, or `None` in view 0 and during a view change.
     pub(super) start: Option<NewView>,
-    /// Its votes after the stable checkpoint, in order.
+    /// This replica's votes since the stable checkpoint, in signing order.
     pub(super) signed: Vec<SignedVote>,
-    /// For each number after the stable checkpoint, the latest prepare for which it has seen a quorum.
+    /// For each sequence number after the stable checkpoint, the latest prepare that is known to have a quorum.
     pub(super) prepared: BTreeMap<Index, SignedVote>,
     /// The last checkpoint that a quorum has signed. The replica may not have executed that far.
     pub(super) stable: Index,
@@ -25,17 +25,17 @@ pub struct Durable {
 /// One write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// It leaves the views before this one.
+    /// The replica leaves all views before the given view.
     Leave(u32),
-    /// It enters a view.
+    /// The replica enters a view.
     Enter(NewView),
-    /// It signs a vote.
+    /// The replica signs a vote.
     Sign(SignedVote),
-    /// A prepare has a quorum.
+    /// Records that a quorum has signed this prepare vote, which forms a prepared certificate.
     Prepared(SignedVote),
-    /// A checkpoint is stable.
+    /// Records that a quorum has signed the checkpoint at this sequence number, and discards the votes up to it.
     Stable(Index),
-    /// It executes the next request.
+    /// The replica executes the next request.
     Execute(Entry),
 }
 

@@ -1,21 +1,21 @@
-//! Replaces a primary, and carries what may have been executed into the next view (§4.4).
+//! View changes, which replace the primary and carry possibly executed requests into the next view (§4.4).
 
 use super::messages::{NewView, ViewChange};
 use super::store::Write;
 use super::{Config, PREPARE, Pbft, Timer, Turn, VIEW_CHANGE, Why};
 use crate::model::{Command, Index, NodeId, NodeSet, SignedVote, Span};
 
-/// The most times that the view time-out is doubled.
+/// The maximum number of times that the view timeout doubles.
 pub(super) const DOUBLINGS_MAX: u32 = 8;
 
 impl NewView {
-    /// The latest stable checkpoint of its view changes.
+    /// Returns the latest stable checkpoint among the included view-change messages.
     fn stable(&self) -> Index {
         self.changes.iter().map(|(_, change)| change.stable).max().unwrap_or_default()
     }
 
-    /// The numbers after that checkpoint up to the last prepared one. Each gets the request that was prepared in the
-    /// latest view, or else a null request.
+    /// Returns a request for each sequence number after the stable checkpoint, up to the last prepared number. Each
+    /// number gets the request prepared in the latest view, or a null request if none was prepared.
     pub(super) fn carried(&self, config: &Config) -> impl Iterator<Item = (Index, Command)> {
         let is_heeded = !config.flaws.ignores_prepared;
         let prepared = move || {
@@ -39,7 +39,7 @@ impl Pbft {
         self.leave(turn, view + 1);
     }
 
-    /// Leaves all views before this one, and tells the others what it has prepared.
+    /// Leaves all views before `view` and broadcasts this replica's prepared certificates.
     fn leave(&mut self, turn: &mut Turn<'_>, view: u32) {
         turn.persist(&mut self.disk, Write::Leave(view));
         self.is_primary = turn.config.primary(view) == turn.me;
@@ -63,17 +63,18 @@ impl Pbft {
         self.changes.insert(from, change);
     }
 
-    /// Whether a view is one that it could still enter.
+    /// Returns whether the replica can still enter `view`.
     fn awaits_view(&self, view: u32) -> bool {
         view > self.disk.view || view == self.disk.view && self.disk.is_changing
     }
 
-    /// The replicas that have left all views before this one.
+    /// Returns the replicas that have left all views before `view`.
     fn leavers(&self, view: u32) -> NodeSet {
         self.changes.iter().filter(|(_, change)| change.view >= view).map(|(node, _)| *node).collect()
     }
 
-    /// Joins a view change if no quorum is left without those that have, and begins the view if it is the primary.
+    /// Joins a view change if the replicas that have not joined no longer form a quorum. The new primary starts its
+    /// view once a quorum has joined.
     pub(super) fn follow_view_changes(&mut self, turn: &mut Turn<'_>) {
         let rule = &turn.config.rule;
         let blocks = |view: &u32| {
@@ -122,7 +123,7 @@ impl Pbft {
         self.adopt_view(turn);
     }
 
-    /// Takes over the checkpoint and the requests with which its view began, as far as it has not yet.
+    /// Applies the checkpoint and requests from the current new-view message, unless they are already applied.
     pub(super) fn adopt_view(&mut self, turn: &mut Turn<'_>) {
         if let Some(start) = self.disk.start.clone() {
             self.set_stable(turn, start.stable());
@@ -138,9 +139,11 @@ impl Pbft {
         self.consider_all(turn);
     }
 
-    /// Runs the view timer while a backup waits for a request to be executed, or a quorum for a view to begin.
+    /// Starts the view timer if a backup is waiting for a request to execute, or a quorum is waiting for a view to
+    /// begin.
     ///
-    /// The primary runs it once a backup has left: with weights, those that stay may be a quorum only on paper.
+    /// The primary also runs the timer once a backup has left the view. With weights, the remaining replicas may
+    /// nominally form a quorum and still be unable to make progress.
     pub(super) fn watch_primary(&mut self, turn: &mut Turn<'_>) {
         let waits = match self.disk.is_changing {
             true => turn.config.rule.is_quorum(VIEW_CHANGE, self.leavers(self.disk.view)),

@@ -4,7 +4,7 @@ use super::{Missing, PrimaryBackup, Role, Ship, Shipped, Store, Timer, Turn, Why
 use crate::model::{Ballot, Index, NodeId};
 
 impl PrimaryBackup {
-    /// Follows another node, which leads a later epoch.
+    /// Becomes a backup of the node that leads the newer `epoch`.
     pub(super) fn become_backup(&mut self, turn: &mut Turn<'_>, epoch: Ballot) {
         let leader = epoch.node();
         turn.because(match self.role {
@@ -16,7 +16,7 @@ impl PrimaryBackup {
         turn.set_timer(Timer::Failover, turn.config.set.failover);
     }
 
-    /// Takes over, because no primary was heard. The node does not ask any other node first.
+    /// Takes over as the primary after the failover timeout, without consulting any other node.
     pub(super) fn on_failover(&mut self, turn: &mut Turn<'_>) {
         match self.role {
             Role::Primary(_) => turn.because(Why::IgnoredTimer {}),
@@ -29,7 +29,7 @@ impl PrimaryBackup {
 }
 
 impl Store {
-    /// Makes the log equal to the primary's, as far as the primary has shipped it.
+    /// Updates the log to match the entries that the primary has sent.
     pub(super) fn on_ship(&mut self, turn: &mut Turn<'_>, from: NodeId, ship: &Ship) {
         turn.set_timer(Timer::Failover, turn.config.set.failover);
         let Ship { epoch, prev, last, ref entries } = *ship;
@@ -64,8 +64,7 @@ impl Store {
         turn.send(from, Shipped { epoch, upto });
     }
 
-    /// The first index of the primary's log that this backup needs, if its own entry at `prev` is missing or
-    /// wrong.
+    /// Returns the first index that the primary must resend if this backup's entry at `prev` is missing or conflicts.
     fn needs_from(&self, prev: Index) -> Index {
         let log = &self.disk.log;
         match log.term(prev) {

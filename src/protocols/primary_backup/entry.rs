@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for primary-backup replication: its guarantees, its checked properties and the scenarios
+//! that demonstrate them.
 
 use super::properties::{AnsweredKept, LogsConverge, OnePrimary};
 use super::{PrimaryBackup, Set};
@@ -47,7 +48,6 @@ impl Listed for PrimaryBackup {
                 ),
             ],
         },
-        // The phase: acknowledge.
         properties: || {
             vec![
                 Box::new(LogMatching::new()),

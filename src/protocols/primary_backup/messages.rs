@@ -65,7 +65,7 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // Each epoch has one leader, and each index in it one entry, also after a crash.
+            // Each epoch must have one leader and one entry per index, even after a crash.
             Self::Ship(_) | Self::Shipped(_) => true,
             Self::Missing(_) | Self::Deposed(_) => false,
         }

@@ -95,7 +95,7 @@ pub struct Durable {
     pub epoch: Ballot,
     /// The log.
     pub log: Log,
-    /// The number of epochs before the run, if the run starts with logs.
+    /// The number of epochs that precede the run, if the scenario specifies initial logs.
     pub earlier: u32,
 }
 
@@ -110,14 +110,14 @@ pub enum Write {
     Truncate(Index),
 }
 
-/// Everything fixed for a run.
+/// The configuration, which is constant during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
     set: Set,
 }
 
-/// A node.
+/// A node that acts as either the primary or a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryBackup {
     me: NodeId,
@@ -125,7 +125,7 @@ pub struct PrimaryBackup {
     role: Role,
 }
 
-/// The log of a node, and the state after its entries.
+/// A node's log and the key-value state that results from applying it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Store {
     disk: Durable,
@@ -157,7 +157,7 @@ impl Protocol for PrimaryBackup {
         let mut node = Self { me, store: Store { disk, kv: Kv::default() }, role: Role::Backup };
         node.store.rebuild();
         if is_new && me == NodeId(0) {
-            // The first primary is set up by hand.
+            // The first primary is preconfigured.
             node.become_primary(turn, first);
             return node;
         }

@@ -1,4 +1,4 @@
-//! The picture of primary and backups: a ring of servers, beside their logs.
+//! The diagram layout for primary-backup replication: a ring of servers next to their logs.
 
 use super::ACKNOWLEDGE;
 use crate::model::picture::{Label, Layout};

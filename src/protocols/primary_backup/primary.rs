@@ -6,15 +6,15 @@ use crate::model::{
 };
 use std::collections::VecDeque;
 
-/// The maximal number of entries in one message.
+/// The maximum number of entries in one message.
 const ENTRIES_MAX: u32 = 64;
 
 /// The state of a primary.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Primary {
-    /// The last index up to which each node has the log.
+    /// The highest log index that each node has acknowledged.
     upto: Vec<Index>,
-    /// The requests that wait for the backups, in the order of the log.
+    /// The writes that are waiting for acknowledgements from backups, in log order.
     waiting: VecDeque<Waiting>,
 }
 
@@ -27,7 +27,7 @@ struct Waiting {
 }
 
 impl PrimaryBackup {
-    /// Leads from now on. The only reason is the node's own time-out.
+    /// Becomes the primary of `epoch` without an election.
     pub(super) fn become_primary(&mut self, turn: &mut Turn<'_>, epoch: Ballot) {
         let last = self.store.disk.log.last_index();
         turn.because(Why::TakeOver { epoch, last });
@@ -49,7 +49,7 @@ impl Config {
 }
 
 impl Store {
-    /// Ships the entries that follow an index.
+    /// Sends a backup the entries that follow index `after`.
     fn ship(&self, turn: &mut Turn<'_>, to: NodeId, after: Index) {
         let Self { disk, .. } = self;
         let last = disk.log.last_index();
@@ -61,18 +61,18 @@ impl Store {
 }
 
 impl Primary {
-    /// The last index up to which clients were told that their commands are done.
+    /// Returns the index up to which all commands have been acknowledged to clients.
     pub(super) fn answered(&self, last: Index) -> Index {
         self.waiting.front().map_or(last, |first| first.index.before())
     }
 
-    /// The last index up to which every backup has the log.
+    /// Returns the highest index that is replicated on every backup.
     pub(super) fn everywhere(&self, me: NodeId) -> Index {
         let others = self.upto.iter().enumerate().filter(|(place, _)| *place != me.index());
         others.map(|(_, upto)| *upto).min().unwrap_or(Index(0))
     }
 
-    /// The nodes that have the log up to an index.
+    /// Returns the nodes that have replicated the log up to `index`.
     fn holders(&self, me: NodeId, index: Index) -> NodeSet {
         let has = |node: &NodeId| *node == me || self.upto[node.index()] >= index;
         NodeId::all(self.upto.len()).filter(has).collect()
@@ -126,7 +126,7 @@ impl Primary {
         self.release(turn);
     }
 
-    /// Notes that a backup has the log up to an index.
+    /// Records a backup's acknowledgement of log entries.
     pub(super) fn on_shipped(&mut self, store: &Store, turn: &mut Turn<'_>, from: NodeId, answer: &Shipped) {
         let last = store.disk.log.last_index();
         let Some(known) = self.upto.get_mut(from.index()) else {
@@ -137,9 +137,9 @@ impl Primary {
         let upto = *known;
         turn.because(Why::CountShipped { from, upto });
         self.release(turn);
-        // A backup that acknowledges a full message is being brought up to date, and gets the next entries at
-        // once. A backup that is only slightly behind already gets each entry in a message of its own: more
-        // entries with each acknowledgement would multiply the messages.
+        // A backup that acknowledges a full batch is catching up, so send the next batch immediately. A backup that
+        // is only slightly behind already receives each entry separately, and resending on every acknowledgement
+        // would multiply the messages.
         if upto - before >= ENTRIES_MAX && upto < last {
             store.ship(turn, from, upto);
         }
@@ -183,7 +183,7 @@ impl Primary {
 }
 
 impl Store {
-    /// Ships the log from the index that a backup needs.
+    /// Resends log entries to a backup that has reported a gap, starting at index `next`.
     pub(super) fn on_missing(&self, turn: &mut Turn<'_>, from: NodeId, next: Index) {
         let after = next.before().min(self.disk.log.last_index());
         turn.because(Why::ShipFrom { to: from, next: after + 1 });

@@ -1,4 +1,5 @@
-//! The rounds of primary-backup replication, and the words for them in a sequence diagram.
+//! Describes the request-reply rounds of primary-backup replication, so that sequence diagrams can group and label
+//! their messages.
 
 use super::ACKNOWLEDGE;
 use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};

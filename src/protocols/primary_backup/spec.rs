@@ -1,10 +1,10 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{phases, range, roles, settings, span, switch, timers};
 use crate::model::{ArgKind, Epoch, Source, Span, SpanRange, Spec};
 
-/// The fixed properties of primary and backups.
+/// The static description of primary-backup replication.
 pub const SPEC: Spec = Spec {
     id: "primary-backup",
     name: text!("name", "Primary and backups"),

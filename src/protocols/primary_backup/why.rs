@@ -1,4 +1,4 @@
-//! Why a node acts: every rule, and where the papers have it.
+//! The protocol rules that a node reports to explain its actions. Each rule cites the paper that it comes from.
 
 use crate::model::declare::reasons;
 use crate::model::{Ballot, Index, NodeId, Value, Weight};

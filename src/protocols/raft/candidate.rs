@@ -4,28 +4,28 @@ use super::{ELECT, PreVote, PreVoted, Raft, RequestVote, Role, Server, Timer, Tu
 use crate::model::{NodeId, Term, Weight};
 use crate::quorum::{Standing, Tally};
 
-/// The state of a server that asks whether it could win.
+/// The state of a server during the PreVote phase.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PreCandidate {
-    /// The servers that would vote for it in the next term.
+    /// The pre-votes received for the next term.
     pub votes: Tally,
 }
 
 /// The state of a candidate.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Candidate {
-    /// The servers that vote for it in its term.
+    /// The votes received in the current term.
     pub votes: Tally,
 }
 
 impl Raft {
-    /// No leader was heard for an election time-out.
+    /// Handles an election timeout by starting a pre-vote or an election, if this server is eligible.
     pub(super) fn on_election_timeout(&mut self, turn: &mut Turn<'_>) {
         let server = &self.server;
         let (term, last) = (server.term().next(), server.durable.log.last());
         let (last_index, last_term) = (last.index, last.term);
         if server.is_bound(turn.now) {
-            // The timer was run out by hand, or the server has restarted or entered a later term.
+            // The timer was fired manually, or the server has restarted or entered a later term.
             turn.because(Why::KeepPromise {});
             turn.set_timer(Timer::Election, turn.config.set.election);
         } else if !server.is_voter(turn.config) || !turn.config.may_lead(turn.me) {
@@ -55,11 +55,12 @@ impl Raft {
         turn.send(turn.me, PreVoted { term, granted: true });
     }
 
-    /// Stands for election in the next term. `told` is true if the leader has told this server to do so.
+    /// Starts an election in the next term. `told` is true if the leader requested the election in order to
+    /// transfer leadership.
     pub(super) fn become_candidate(&mut self, turn: &mut Turn<'_>, told: bool) {
         let (term, last) = (self.server.term().next(), self.server.durable.log.last());
         self.role = Role::Candidate(Candidate { votes: Tally::new(ELECT) });
-        // Each election has a new random time-out, so that votes are not split again and again (§5.2).
+        // Each election uses a new random timeout to avoid repeated split votes (§5.2).
         turn.set_timer(Timer::Election, turn.config.set.election);
         self.server.write_vote(turn, term, Some(turn.me));
         for to in turn.config.others(turn.me) {
@@ -72,8 +73,8 @@ impl Raft {
 }
 
 impl PreCandidate {
-    /// Counts an answer. The caller stands for election if the pre-vote is won, and follows again if it is
-    /// lost.
+    /// Counts a pre-vote reply. The caller starts an election if the pre-vote is won, and becomes a follower if it
+    /// is lost.
     pub(super) fn on_pre_voted(
         &mut self,
         server: &Server,

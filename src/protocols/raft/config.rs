@@ -1,4 +1,4 @@
-//! Everything fixed for a run.
+//! The static configuration of a Raft server: its quorum rules, settings and enabled flaws.
 
 use super::reads::Reads;
 use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, NewerFlaws, ReadsBy, Set};
@@ -10,38 +10,37 @@ use std::sync::{Arc, OnceLock};
 /// The configuration of a server.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The rule for electing and committing that the servers were given. A configuration in the log replaces
-    /// it.
+    /// The initial quorum rule for elections and commits. A configuration entry in the log overrides it.
     pub rule: Rule,
-    /// The nodes that keep this log. Other groups of nodes may keep logs of their own.
+    /// The members of this Raft group. Other groups may replicate their own logs.
     pub servers: NodeSet,
-    /// The servers that get no entries.
+    /// The servers that vote but receive no log entries.
     pub(super) arbiters: NodeSet,
-    /// Whether any server has a priority of its own.
+    /// Whether any server has an explicit election priority.
     pub(super) has_priorities: bool,
-    /// The number of planned configurations, to which the servers may change.
+    /// The number of additional cluster configurations (weights and quorum thresholds) that the scenario may switch to.
     pub changes: u8,
-    /// The rule during a change, for each pair of configurations: quorums of both are needed. A configuration
-    /// paired with itself has its own rule.
+    /// The joint quorum rule for each pair of configurations, which requires a quorum of both. A configuration
+    /// paired with itself has its ordinary rule.
     rules: Arc<[Rule]>,
-    /// Whether the quorums intersect, for each pair of configurations. A pair is worked out when it is first needed.
+    /// Whether the quorums of each pair of configurations overlap, computed lazily.
     near: Arc<[OnceLock<bool>]>,
-    /// Whether any change may be made in one step.
+    /// Whether single-step configuration changes are enabled.
     single: bool,
-    /// The settings.
+    /// The user-adjustable Raft settings, such as timeouts and PreVote.
     pub set: Set,
-    /// The way in which reads are answered.
+    /// How the leader serves reads.
     pub reads: Reads,
-    /// The time for which a leader may rely on a round of heartbeats.
+    /// The duration of the leader's lease after a round of heartbeats.
     pub lease: Span,
     /// The state machine to which the log is applied.
     pub machine: MachineSetup,
-    /// The flaws that are switched on.
+    /// The protocol bugs that are deliberately enabled.
     pub flaws: Flaws,
     pub(super) newer_flaws: NewerFlaws,
 }
 
-/// With the flaw, the leader's clock runs slower by this factor, so that its lease lasts longer.
+/// The factor by which the `lease-drifts` flaw slows the leader's clock, which lengthens its lease.
 const DRIFT: u64 = 20;
 
 impl Config {
@@ -76,12 +75,13 @@ impl Config {
         }
     }
 
-    /// All servers but one, in order.
+    /// Returns all servers except `me`, in ID order.
     pub(super) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers.minus(NodeSet::only(me)).iter()
     }
 
-    /// Takes the planned configurations, and prepares the rule for each pair.
+    /// Registers the quorum rules that membership changes may switch to, and precomputes the joint-consensus rule
+    /// for each pair.
     pub fn plan(&mut self, changes: &[Rule]) {
         let all: Vec<Rule> = [&self.rule].into_iter().chain(changes).cloned().collect();
         let pairs = || all.iter().flat_map(|now| all.iter().map(move |next| (now, next)));
@@ -92,53 +92,52 @@ impl Config {
         self.rules = pairs().map(joint).collect();
     }
 
-    /// The place of a pair of configurations in the lists.
+    /// Returns the index of a pair of configurations in `joint_rules` and `overlap_cache`.
     fn place(&self, now: u8, next: u8) -> usize {
         usize::from(now) * (usize::from(self.changes) + 1) + usize::from(next)
     }
 
-    /// The rule in force.
+    /// Returns the quorum rule of the active configuration, which may be joint.
     #[must_use]
     pub fn in_force(&self, in_force: InForce) -> &Rule {
         let place = self.place(in_force.now, in_force.next.unwrap_or(in_force.now));
         self.rules.get(place).unwrap_or(&self.rule)
     }
 
-    /// Whether a change is made in one step. This requires that all quorums of the two configurations
-    /// intersect, and that the settings allow it.
+    /// Returns whether the change from configuration `now` to `next` skips joint consensus. This requires that
+    /// their quorums overlap and that the settings allow it.
     #[must_use]
     pub fn at_once(&self, now: u8, next: u8) -> bool {
         let place = self.place(now, next);
         let (Some(now), Some(near)) = (self.rules.get(place), self.near.get(place)) else { return false };
         let next = now.next().unwrap_or(now);
-        // Each quorum that elects under one configuration has to intersect the quorums of both phases under
-        // the other one. Of a joint rule, `apart` reads only the old one.
+        // Each election quorum of one configuration must overlap the election and commit quorums of the other. For
+        // a joint rule, `apart` considers only the old configuration.
         let meet =
             |phase| apart(now, ELECT, next, phase).is_none() && apart(next, ELECT, now, phase).is_none();
         self.single && (self.flaws.single_step || *near.get_or_init(|| meet(ELECT) && meet(COMMIT)))
     }
 
-    /// Whether servers that hear a leader ignore candidates.
+    /// Returns whether servers ignore candidates while they are in contact with a leader.
     #[must_use]
     pub fn holds_to_leader(&self) -> bool {
         self.set.checkquorum || self.leases()
     }
 
-    /// Whether a leader relies on the servers that have heard it. Each of these helps no other server to be
-    /// elected for the shortest election time-out.
+    /// Returns whether leader leases are enabled. If so, a server that hears from the leader does not help elect
+    /// another server for the minimum election timeout.
     #[must_use]
     pub fn leases(&self) -> bool {
         self.reads == Reads::Lease
     }
 
-    /// The shortest election time-out.
+    /// Returns the minimum election timeout.
     #[must_use]
     pub fn election_least(&self) -> SpanRange {
         SpanRange::exactly(self.set.election.least)
     }
 
-    /// Whether servers measure with a timer how long ago they heard the leader. Leases do not need it: they
-    /// use the clock.
+    /// Returns whether servers use a timer to track recent contact with the leader. Leases use the clock instead.
     #[must_use]
     pub fn minds_contact(&self) -> bool {
         self.set.prevote || self.set.checkquorum

@@ -10,9 +10,9 @@ use std::sync::Arc;
 pub struct Durable {
     /// The latest term that the server has seen.
     pub term: Term,
-    /// The candidate for which the server voted in that term.
+    /// The candidate for which the server voted in its current term.
     pub voted_for: Option<NodeId>,
-    /// Its log, from the end of the snapshot on.
+    /// The log entries after the snapshot.
     pub log: Log,
     /// The snapshot that replaces the compacted entries, if there are any.
     pub snapshot: Option<Arc<Snapshot>>,
@@ -21,23 +21,23 @@ pub struct Durable {
 /// One write to disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// A new term, or a vote in the present one.
+    /// Records a new term, or a vote in the current term.
     Vote {
-        /// The term.
+        /// The server's current term after the write.
         term: Term,
-        /// The candidate that got the vote, if it was given.
+        /// The candidate that this server voted for, if any.
         voted_for: Option<NodeId>,
     },
     /// Appends entries to the log.
     Append(Entries),
     /// Removes the entries after this index.
     Truncate(Index),
-    /// Replaces the front of the log by a snapshot.
+    /// Replaces a prefix of the log with a snapshot.
     Snapshot(Arc<Snapshot>),
 }
 
 impl Durable {
-    /// The disk of a server that starts with entries of these terms, in a term in which it has not voted.
+    /// Creates durable state with one log entry for each element of `terms`, the current term `term` and no vote.
     #[must_use]
     pub fn with_log(terms: &[Term], term: Term) -> Self {
         Self { term, log: Log::of_terms(terms.iter().copied()), ..Self::default() }
@@ -64,7 +64,7 @@ impl DurableTrait for Durable {
             Write::Truncate(last) => self.log.truncate(*last),
             Write::Snapshot(snapshot) => {
                 let base = snapshot.base;
-                // The entries after the same entry stay (§7, step 6).
+                // If the log contains the snapshot's last entry, keep the entries after it (§7, step 6).
                 if self.log.term(base.index) == Some(base.term) {
                     self.log.compact(base.index);
                 } else {

@@ -1,8 +1,9 @@
-//! Servers that are not alike: arbiters, priorities, a first leader, and a leader that is stopped cleanly.
+//! Per-node configuration (arbiters, election priorities and the initial leader) and leadership transfer on a clean
+//! shutdown.
 //!
-//! An arbiter votes and answers heartbeats. It gets no entries, so it counts for no commit, and it never stands for
-//! election. The scenario gives the quorums for that: those that commit have only servers with data, and those that elect
-//! meet each of them.
+//! An arbiter votes and replies to heartbeats. It receives no entries, so it never counts towards a commit or
+//! stands for election. The scenario supplies suitable quorums: commit quorums contain only servers with data, and
+//! election quorums overlap all of them.
 
 use super::transfer::Transfer;
 use super::{Config, Leader, Raft, Role, Server, TimeoutNow, Timer, Turn, Why};
@@ -27,7 +28,8 @@ reasons! {
     }
 }
 
-/// The words of all rules, by their codes.
+/// The descriptions of all protocol rules that a Raft server can report as reasons for its actions, indexed by each
+/// rule's numeric code.
 pub(super) const RULES: &[RuleWord] = &{
     let (mut all, mut code) = ([Why::WORDS[0]; Why::WORDS.len() + Duty::WORDS.len()], 0);
     while code < all.len() {
@@ -43,7 +45,7 @@ impl Config {
         self.rule.topology().priority(node) > 0
     }
 
-    /// The reason why a server that may not lead does not stand for election.
+    /// Returns the reason why an ineligible server does not stand for election: it is an arbiter or has priority 0.
     pub(super) fn abstains(&self, node: NodeId) -> Duty {
         if self.arbiters.contains(node) { Duty::StayArbiter {} } else { Duty::StayPassive {} }
     }
@@ -61,8 +63,8 @@ impl Raft {
         }
     }
 
-    /// A leader that is stopped cannot wait for its successor to catch up. If the successor's log is too short, it
-    /// loses the election, and a time-out starts the next.
+    /// Transfers leadership before a clean shutdown, without waiting for the successor to catch up. If the
+    /// successor's log is too short, it loses the election and a timeout starts another.
     pub(super) fn leave_office(&mut self, turn: &mut Turn<'_>) {
         if let Role::Leader(leader) = &mut self.role
             && let Some(to) = leader.successor(&self.server, turn.config)
@@ -75,14 +77,14 @@ impl Raft {
 }
 
 impl Leader {
-    /// The voter with most of the log, among those that may lead.
+    /// Returns the voter with the highest match index among the other servers that may lead.
     pub(super) fn successor(&self, server: &Server, config: &Config) -> Option<NodeId> {
         let others = server.rule(config).voters().minus(NodeSet::only(server.me));
         let able = others.iter().filter(|node| config.may_lead(*node));
         able.max_by_key(|node| (self.matched(*node), config.rule.topology().priority(*node), Reverse(*node)))
     }
 
-    /// Hands over to a follower that has just answered, if it has a higher priority and all that is committed.
+    /// Transfers leadership to a follower that has just replied, if it has a higher priority and all committed entries.
     pub(super) fn maybe_yield(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         let topology = turn.config.rule.topology();
         if topology.priority(to) > topology.priority(turn.me)

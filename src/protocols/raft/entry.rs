@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! Raft's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::Explained;
 use super::spec::BackUpBy;
@@ -68,7 +68,6 @@ impl Listed for Raft {
                 ),
             ],
         },
-        // The phases: elect, commit.
         properties: || {
             vec![
                 Box::new(ElectionSafety::new(ELECT)),

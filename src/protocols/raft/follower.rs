@@ -1,11 +1,11 @@
-//! The follower: makes its log equal to the leader's.
+//! The follower role, which replicates the leader's log.
 
 use super::{AppendEntries, Appended, Entries, Raft, Rejected, Role, Server, Timer, Turn, Why, Write};
 use crate::model::{EntryId, Index, NodeId};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The maximal number of early appends that are kept.
+/// The maximum number of out-of-order appends that a follower buffers.
 const EARLY_MAX: usize = 512;
 
 /// The state of a follower.
@@ -13,16 +13,16 @@ const EARLY_MAX: usize = 512;
 pub struct Follower {
     /// The leader of the term, if the follower has heard from it.
     pub leader: Option<NodeId>,
-    /// Whether the leader was heard within the shortest election time-out. This is only noted if PreVote or
-    /// CheckQuorum is on.
+    /// Whether the follower has heard from the leader within the minimum election timeout. Tracked only if PreVote
+    /// or CheckQuorum is enabled.
     pub in_touch: bool,
-    /// The entries of appends that arrived too early, by the index before them. If small appends overtake
-    /// each other, the leader cannot repeat them as fast as new ones are sent.
+    /// The entries of appends that arrived out of order, keyed by the preceding log index. Without this buffer, the
+    /// leader could not resend reordered appends as fast as it sends new ones.
     early: BTreeMap<Index, Entries>,
 }
 
 impl Raft {
-    /// Follows a leader, or waits for one.
+    /// Becomes a follower of `leader`, or waits for a leader if it is `None`.
     pub(super) fn become_follower(&mut self, turn: &mut Turn<'_>, leader: Option<NodeId>) {
         if let Role::Leader(leader) = &self.role {
             turn.cancel_timer(Timer::Heartbeat);
@@ -42,7 +42,7 @@ impl Raft {
 }
 
 impl Follower {
-    /// Notes that the leader is alive: the next election has to wait.
+    /// Records contact with the leader and resets the election timer.
     #[inline]
     pub(super) fn hear_leader(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         server.bind(turn.config, turn.now);
@@ -121,9 +121,8 @@ impl Follower {
         }
     }
 
-    /// Keeps an append that arrived too early. This requires that the follower's log ends with an entry of
-    /// the leader's term. Then the leader's log begins with the whole log of the follower, and the append
-    /// will fit once the missing entries arrive.
+    /// Buffers an out-of-order append if the follower's last entry is from the leader's term. In that case, the
+    /// follower's log is a prefix of the leader's, so the append will match once the missing entries arrive.
     fn keep_early(&mut self, server: &Server, prev_index: Index, entries: Entries) {
         let fits = server.durable.log.last_term() == server.term();
         if fits && self.early.len() < EARLY_MAX && !entries.is_empty() {
@@ -131,9 +130,8 @@ impl Follower {
         }
     }
 
-    /// Takes the early appends that fit now, after the log has become equal to the leader's up to `matched`.
-    /// Returns the last index up to which both are equal then. This is safe because a leader never changes
-    /// entries that it has sent in its term.
+    /// Applies the buffered appends that fit now that the logs match up to `matched`, and returns the new match
+    /// index. This is safe because a leader never changes entries that it has sent in its term.
     fn take_early(
         &mut self,
         server: &mut Server,
@@ -155,8 +153,8 @@ impl Follower {
 }
 
 impl Server {
-    /// Adds the leader's entries that follow `prev_index`, where the logs match. The server's own entries are
-    /// deleted only from a *conflict* on (Figure 2): a delayed append must not remove later ones.
+    /// Adds the leader's entries after `prev_index`, where the logs match. Existing entries are deleted only from
+    /// the first *conflict* onwards (Figure 2), because a delayed append must not remove newer entries.
     fn take_entries(&mut self, turn: &mut Turn<'_>, leader: NodeId, prev_index: Index, entries: &Entries) {
         let (log, list) = (&self.durable.log, entries.as_slice());
         let (last, last_index) = (prev_index + entries.len(), log.last_index());

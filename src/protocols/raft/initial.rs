@@ -1,10 +1,11 @@
-//! Servers that begin a run in a given state.
+//! Initialises servers from a scenario's starting state.
 
 use super::{Config, Durable, Message, Raft, RequestVote, Turn, Voted};
 use crate::model::{Effect, Effects, InitialNode, Input, LocalTime, NodeId, NodeSet, Protocol, Setup, Term};
 
 impl Raft {
-    /// Sets the vote, the role and the commit index. Nothing is sent, so that the first picture shows the given state.
+    /// Sets the vote, role and commit index from the scenario's starting state. No messages are sent, so that the
+    /// diagram initially shows exactly that state.
     pub(super) fn enter_initial(&mut self, nodes: &[InitialNode], turn: &mut Turn<'_>) {
         let own = nodes[turn.me.index()];
         self.server.durable.voted_for = own.voted_for;
@@ -18,7 +19,8 @@ impl Raft {
     }
 }
 
-/// The servers that would vote for a candidate. Each one handles a real request, so the answer includes any flaws.
+/// Returns the servers that would vote for `candidate`. Each server handles a real request, so the result reflects
+/// any enabled flaws.
 pub(super) fn voters(
     setup: &Setup<'_>,
     logs: &[Vec<Term>],
@@ -28,7 +30,7 @@ pub(super) fn voters(
 ) -> NodeSet {
     let config = Config::new(setup);
     let disk = |node: NodeId| Durable::with_log(&logs[node.index()], nodes[node.index()].term);
-    // Leases only delay an election, and a request that a leader has asked for does not wait for them.
+    // Leases only delay an election, so bypass them by marking the request as a leadership transfer.
     let request = Message::from(RequestVote { term, last: disk(candidate).log.last(), told: true });
     let grants = |me: &NodeId| {
         let mut out = Effects::default();

@@ -1,4 +1,4 @@
-//! The leader: orders commands, makes the other logs equal to its own, and commits entries.
+//! The leader role, which orders commands, replicates its log and commits entries.
 
 use super::members::{Wanted, changes_to};
 use super::reads::Rounds;
@@ -14,15 +14,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow::{self, Break, Continue};
 use std::sync::Arc;
 
-/// The maximal number of entries that may be on their way to a follower without an answer.
+/// The maximum number of unacknowledged entries in flight to one follower.
 const IN_FLIGHT_MAX: u32 = 512;
 
-/// The maximal number of appends that may be on their way after a refusal. If messages overtake each other,
-/// most of the appends on their way are refused as well, and each refusal would cause all of them to be sent
-/// again.
+/// The maximum number of appends in flight after a rejection. When messages are reordered, most in-flight appends
+/// are also rejected, and each rejection would otherwise resend all of them.
 const AFTER_REFUSAL: u32 = 8;
 
-/// The state of a leader. Lists have one element for each server.
+/// The state of a leader. Each vector has one element per server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leader {
     /// The next index to send to each server (nextIndex).
@@ -30,37 +29,38 @@ pub struct Leader {
     /// The last index up to which each log is known to be equal to the leader's (matchIndex). For the leader
     /// itself, the last index on disk.
     matched: Vec<Index>,
-    /// The last index that had been sent to each server before the last heartbeat. The server should
-    /// acknowledge it by the next one.
+    /// The last index sent to each server before the previous heartbeat. The server should acknowledge it by the
+    /// next heartbeat.
     due: Vec<Index>,
-    /// The servers for which `next` is a guess. They get one append at a time until one fits; the others get
-    /// new entries at once.
+    /// The servers whose `next_index` is a guess. They receive one append at a time until an append succeeds, while
+    /// other servers receive new entries immediately.
     probing: NodeSet,
-    /// The number of entries that may be on their way to each server. It doubles with each answer.
+    /// The number of entries that may be in flight to each server. It doubles with each new acknowledgement.
     room: Vec<u32>,
     /// The servers that have answered since the last check (CheckQuorum).
     heard: NodeSet,
-    /// The requests in the leader's log.
+    /// The IDs of the requests in the leader's log, used to detect retries.
     logged: Sessions,
-    /// The requests of earlier terms that clients have repeated in this one.
+    /// The requests from earlier terms that clients have retried in this term.
     asked: BTreeSet<RequestId>,
-    /// The clock for the time in the log.
+    /// The clock from which the leader appends timestamp entries, so that all state machines measure leases by the
+    /// same time.
     clock: LogClock,
-    /// The rounds of heartbeats, and the reads that wait for one.
+    /// The heartbeat rounds that confirm leadership, and the reads waiting for them.
     pub(super) rounds: Box<Rounds>,
-    /// The configuration that a client asks for.
+    /// The configuration change that a client is waiting for.
     pub(super) wanted: Option<Wanted>,
-    /// Changes that gave way to another one, by request: clients may ask for them again.
+    /// The waiting configuration changes that a newer change request displaced, by request ID. They are kept
+    /// because their clients may retry.
     pub(super) gave_way: BTreeMap<RequestId, Wanted>,
-    /// For each change that the leader has refused, the learner that did not catch up. If the client repeats
-    /// the request, it gets the same answer.
+    /// The learner that failed to catch up for each rejected change request, so that a retry gets the same reply.
     pub(super) given_up: BTreeMap<RequestId, NodeId>,
-    /// The hand-over that is under way.
+    /// The leadership transfer in progress, if any.
     pub(super) transfer: Option<Transfer>,
 }
 
 impl Raft {
-    /// Begins to lead its term: appends a no-op, and finds out how far the other logs match.
+    /// Becomes the leader, appends a no-op and starts probing the followers' logs.
     pub(super) fn become_leader(&mut self, turn: &mut Turn<'_>) {
         let server = &mut self.server;
         let mut leader = Leader::new(server, turn.config);
@@ -75,7 +75,7 @@ impl Raft {
         self.role = Role::Leader(leader);
     }
 
-    /// Leads a term that it won before the run began. Its first heartbeats find out how far the other logs match.
+    /// Becomes the leader of a term that was won before the run began. The first heartbeats probe the followers' logs.
     pub(super) fn resume_leading(&mut self, turn: &mut Turn<'_>) {
         let mut leader = Leader::new(&self.server, turn.config);
         leader.matched[turn.me.index()] = self.server.durable.log.last_index();
@@ -114,12 +114,13 @@ impl Leader {
         }
     }
 
-    /// A server with its nextIndex and matchIndex.
+    /// Returns a server's ID, nextIndex and matchIndex.
     pub(super) fn progress(&self, node: NodeId) -> (NodeId, Index, Index) {
         (node, self.next[node.index()], self.matched[node.index()])
     }
 
-    /// A leader commits only entries of its own term by counting, so it needs one at once (§8).
+    /// Appends a no-op at the start of a term, because a leader can only commit entries from its own term by
+    /// counting replicas (§8).
     fn append_noop(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         turn.because(Why::StartTerm { term: server.term(), index: server.durable.log.last_index() + 1 });
         self.append(server, turn, Command::NOOP);
@@ -169,7 +170,7 @@ impl Leader {
         self.append(server, turn, Command { request: id, op });
     }
 
-    /// Appends a command to the leader's log, and sends it to the followers during the write. A leader never
+    /// Appends a command to the leader's log and replicates it in parallel with the disk write. A leader never
     /// changes or deletes entries (§5.3).
     pub(super) fn append(&mut self, server: &mut Server, turn: &mut Turn<'_>, command: Command) {
         let entry = Entry { term: server.term(), command };
@@ -185,7 +186,7 @@ impl Leader {
         }
     }
 
-    /// Counts the entries that a server has, and sends the next ones.
+    /// Handles a successful append reply by updating the server's match index and sending further entries.
     pub(super) fn on_appended(
         &mut self,
         server: &mut Server,
@@ -239,7 +240,7 @@ impl Leader {
         } else if news {
             self.maybe_begin_change(server, turn);
         }
-        // The answer to a heartbeat may contain no news, if answers to later entries have overtaken it.
+        // A heartbeat reply may not advance the match index if replies for later entries arrived first.
         if !self.probing.contains(from) && (news || answer.beat) {
             self.send_new(server, turn, from);
         }
@@ -274,8 +275,8 @@ impl Leader {
         self.on_committed(server, turn)
     }
 
-    /// Sends one append from the place up to which the logs are believed to match. `next` does not change
-    /// until the answer.
+    /// Sends one append starting at the follower's `next_index`, which stays unchanged until the reply. Sends a
+    /// snapshot instead if those entries are compacted.
     fn probe(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         let (next, durable) = (self.next[to.index()], &server.durable);
         if let Some(snapshot) = durable.snapshot.as_ref().filter(|_| next < durable.log.first_index()) {
@@ -289,7 +290,7 @@ impl Leader {
         }
     }
 
-    /// Sends new entries, without waiting for answers.
+    /// Sends new entries to a follower without waiting for replies (pipelining).
     fn send_new(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         if turn.config.arbiters.contains(to) {
             return;
@@ -307,8 +308,7 @@ impl Leader {
         }
     }
 
-    /// Sends heartbeats. Their answers may confirm that this server still leads, for the reads that wait for
-    /// that.
+    /// Sends periodic heartbeats. Their replies can also confirm leadership for pending reads.
     pub(super) fn on_heartbeat_timer(&mut self, server: &mut Server, turn: &mut Turn<'_>) -> ControlFlow<()> {
         if server.durable.log.last_term() < server.term() {
             // Only the leader of a starting state can still lack an entry of its term.
@@ -329,7 +329,7 @@ impl Leader {
             self.due[place] = self.next[place] - 1;
             self.beat_one(server, turn, to);
         }
-        // No answer is needed if the leader's own weight is enough, or if weights were changed by hand.
+        // No reply is needed if the leader's own weight is enough, or if the weights were changed manually.
         self.on_round(server, turn, turn.me, 0);
         self.maybe_commit(server, turn)
     }
@@ -341,7 +341,7 @@ impl Leader {
         }
     }
 
-    /// Sends a heartbeat from the place up to which the logs are known, or believed, to match.
+    /// Sends a heartbeat whose previous index is the follower's match index, or the guessed index while probing.
     fn beat_one(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         if turn.config.arbiters.contains(to) {
             // The empty log matches every other.
@@ -358,7 +358,7 @@ impl Leader {
         self.send_append(server, turn, to, next.max(first), 0);
     }
 
-    /// Sends up to `most` entries from an index on. Returns their number.
+    /// Sends up to `max_entries` entries starting at `first`, and returns how many were sent.
     #[inline]
     fn send_append(&self, server: &Server, turn: &mut Turn<'_>, to: NodeId, first: Index, most: u32) -> u32 {
         let Server { durable, commit, .. } = server;
@@ -377,7 +377,8 @@ impl Leader {
         count
     }
 
-    /// Goes back by one entry, or at once to the last place up to which the logs may match (§5.3).
+    /// Handles a rejected append by moving `next_index` back, either by one entry or directly to the last point
+    /// where the logs may match (§5.3).
     pub(super) fn on_rejected(
         &mut self,
         server: &Server,
@@ -406,7 +407,7 @@ impl Leader {
             turn.because(Why::IgnoreRefusal { follower, prev_index });
             return;
         }
-        // The last place at which both logs may have the same entry.
+        // The last index at which both logs may have the same entry.
         let agree = server.durable.log.last_not_above(hint.term, hint.index).unwrap_or(Index(0));
         let agree = agree.min(prev_index.before());
         if prev_index == *matched && prev_index != Index(0) {
@@ -449,23 +450,23 @@ impl Leader {
         self.logged.contains(request)
     }
 
-    /// Whether a client waits for the answer to a request: because it made the request in this term, or has
-    /// repeated it.
+    /// Returns whether a client is waiting for this leader's reply, because it sent or retried the request in this
+    /// term.
     pub(super) fn owes_answer(&mut self, request: RequestId, own_term: bool) -> bool {
         own_term || self.asked.remove(&request)
     }
 
-    /// The servers that have the entry at an index.
+    /// Returns the servers that have replicated the entry at `index`.
     pub(super) fn holders(&self, config: &Config, index: Index) -> NodeSet {
         NodeId::all(config.rule.nodes()).filter(|node| self.matched[node.index()] >= index).collect()
     }
 
-    /// The last index up to which a log is known to be equal to the leader's.
+    /// Returns the highest index known to be replicated on `node`.
     pub(super) fn matched(&self, node: NodeId) -> Index {
         self.matched.get(node.index()).copied().unwrap_or(Index(0))
     }
 
-    /// The last index up to which all logs are known to be equal to the leader's.
+    /// Returns the highest index known to be replicated on all servers except arbiters.
     pub(super) fn held_by_all(&self, config: &Config) -> Index {
         config.servers.minus(config.arbiters).iter().map(|node| self.matched(node)).min().unwrap_or(Index(0))
     }

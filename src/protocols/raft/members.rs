@@ -1,66 +1,65 @@
-//! Changes of the weights and thresholds by which servers decide: by joint consensus (§6), one change at a
-//! time.
+//! Configuration changes (new weights and quorum thresholds), made one at a time using joint consensus (§6).
 //!
-//! An entry of the log names the next configuration. It is in force on every server from the moment at which
-//! it is in that server's log, committed or not, until it is truncated. After the first entry, the servers
-//! need quorums of both the old and the new configuration. Once this entry is committed, the leader appends a
-//! second one, after which the new configuration is enough.
+//! A log entry identifies the next configuration. It takes effect on a server as soon as it is in that server's
+//! log, committed or not, and is reverted if it is truncated. After the first entry, decisions need quorums of both
+//! the old and the new configuration. Once that entry is committed, the leader appends a second entry, after which
+//! the new configuration is sufficient.
 
 use super::{Config, Durable, Leader, Server, Turn, Why};
 use crate::model::{Command, Entry, InForce, Index, LocalTime, NodeId, Op, Outcome, RequestId, Span};
 use crate::quorum::Rule;
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// How long a change waits for a learner, in election time-outs. The dissertation waits for the same number
-/// of rounds.
+/// How long a configuration change waits for a learner to catch up, in election timeouts. The dissertation waits
+/// for the same number of rounds.
 const TIMEOUTS_MAX: u64 = 10;
 
-/// The configuration that an operation changes to.
+/// Returns the number of the configuration that `op` requests, or `None` if it is not a configuration change.
 ///
-/// Configuration 0 is the one that the servers were given; the planned ones are numbered from 1.
-/// `Op::Reweigh` counts only the planned ones, from 0. This function and [`change_to`] convert; all else uses
-/// the numbers of configurations.
+/// Configuration 0 is the initial configuration, and planned configurations are numbered from 1. However,
+/// `Op::Reweigh` numbers the planned configurations from 0. Only this function and [`config_change_op`] convert
+/// between the two schemes.
 pub(super) const fn changes_to(op: Op) -> Option<u8> {
     if let Op::Reweigh { to } = op { Some(to.saturating_add(1)) } else { None }
 }
 
-/// The operation that changes to a planned configuration.
+/// Returns the client operation that switches the cluster to one of the scenario's planned configurations, which
+/// are numbered from 1.
 const fn change_to(configuration: u8) -> Op {
     Op::Reweigh { to: configuration - 1 }
 }
 
-/// The configurations in a log, in order.
+/// The cluster configurations (weights and quorum thresholds) recorded in a server's log, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
     steps: Vec<Step>,
 }
 
-/// A configuration of the log.
+/// A configuration recorded in the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Step {
-    /// The index of its entry, from which on it is in force; 0 for the configuration that the servers were
-    /// given.
+    /// The log index at which the configuration takes effect, or 0 for the initial configuration.
     pub index: Index,
-    /// The configuration, and the next one if both are needed.
+    /// The active configuration and, during joint consensus, the next configuration.
     pub in_force: InForce,
-    /// The request for it.
+    /// The client request that caused the change.
     pub request: RequestId,
 }
 
-/// A change that a client waits for.
+/// A requested configuration change that has not completed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Wanted {
     /// The client's request.
     pub id: RequestId,
-    /// The number of the configuration, from 1.
+    /// The number of the target configuration, counting from 1.
     pub to: u8,
-    /// The index that learners have to reach before they get a vote, and the time since which the change has
-    /// waited for them. The index is the last one that was committed when the change could have begun.
+    /// The index that learners must reach before they become voters, and the time at which the wait began. The
+    /// index is the commit index from when the change could first have started.
     pub goal: Option<(Index, LocalTime)>,
 }
 
 impl Members {
-    /// The configurations on a disk.
+    /// Rebuilds the configuration history from the snapshot and the log.
     pub(super) fn read(durable: &Durable, config: &Config) -> Self {
         let mut members = Self::default();
         if config.changes == 0 {
@@ -81,19 +80,18 @@ impl Members {
         self.steps.last().copied().unwrap_or_default()
     }
 
-    /// The configuration at an index, and all later ones, which may replace it.
+    /// Returns the configuration at `index` and all later configurations that may replace it.
     fn possible_from(&self, index: Index) -> impl Iterator<Item = Step> + '_ {
         let later = self.steps.iter().copied().filter(move |step| step.index > index);
         [self.at(index)].into_iter().chain(later)
     }
 
-    /// The configuration at an index.
+    /// Returns the cluster configuration that is in effect at a log index.
     pub(super) fn at(&self, index: Index) -> Step {
         self.steps.iter().rev().find(|step| step.index <= index).copied().unwrap_or_default()
     }
 
-    /// Notes the configuration in a new entry of the log, if there is one. Returns whether it changes the
-    /// configuration.
+    /// Records the configuration in a new log entry, if any. Returns whether the entry changes the configuration.
     pub(super) fn note(&mut self, config: &Config, index: Index, entry: &Entry) -> bool {
         let Command { request, op } = entry.command;
         let Some(to) = changes_to(op) else { return false };
@@ -124,15 +122,15 @@ impl Members {
 }
 
 impl Server {
-    /// The rule by which the server counts votes: that of the last configuration in its log.
+    /// Returns the quorum rule of the latest configuration in the server's log.
     pub(super) fn rule<'a>(&self, config: &'a Config) -> &'a Rule {
         config.in_force(self.members.latest().in_force)
     }
 
-    /// Whether the server has a vote in the last configuration that it knows to be committed, or in a later
-    /// one in its log. Until it knows that a configuration without it is committed, it may be needed as a
-    /// leader (dissertation §4.2.2). A server without a vote is a learner: it gets the log, and never stands
-    /// for election.
+    /// Returns whether the server is a voter in the last configuration known to be committed, or in any later
+    /// configuration in its log. A removed server may be needed as leader until it knows that its removal is
+    /// committed (dissertation §4.2.2). A non-voter is a learner, which receives the log but never stands for
+    /// election.
     pub(super) fn is_voter(&self, config: &Config) -> bool {
         let mut possible = self.members.possible_from(self.commit);
         possible.any(|step| config.in_force(step.in_force).voters().contains(self.me))
@@ -144,7 +142,7 @@ impl Server {
         self.commit > Index(0) && self.durable.log.term(self.commit) == Some(self.term())
     }
 
-    /// Applies the configurations among the entries that a leader has sent, from an index on.
+    /// Applies any configuration changes in the leader's entries, starting at index `first`.
     pub(super) fn take_up_changes(&mut self, turn: &mut Turn<'_>, leader: NodeId, first: Index) {
         if turn.config.changes == 0 {
             return;
@@ -163,16 +161,17 @@ impl Server {
 }
 
 impl Leader {
-    /// Changes to a planned configuration, or waits until that is possible.
+    /// Handles a client's request to switch to the planned cluster configuration numbered `target`. The change
+    /// starts, waits or is answered immediately.
     pub(super) fn on_reweigh(&mut self, server: &mut Server, turn: &mut Turn<'_>, id: RequestId, to: u8) {
         if let Some((why, outcome)) = self.answers_at_once(server, turn.config, id, to) {
             turn.because(why);
             turn.reply(id, outcome);
             return;
         }
-        // A change that still waits gives way to another one: a learner that never catches up must not block
-        // all later changes (dissertation §4.2.1). If a client asks for it again, its waiting time counts
-        // from the first request. So two changes that replace each other repeatedly come to an end.
+        // A new change displaces a waiting change, so that a learner that never catches up cannot block all later
+        // changes (dissertation §4.2.1). A retried change keeps its original start time, so two changes cannot
+        // displace each other forever.
         if let Some(earlier) = self.wanted.take_if(|earlier| earlier.to != to) {
             turn.because(Why::GiveWay { to: earlier.to.into(), other: to.into() });
             turn.reply(earlier.id, Outcome::Redirect(None));
@@ -199,7 +198,7 @@ impl Leader {
         }
     }
 
-    /// The answer to a client that asks for a change, unless the change can be made or waited for.
+    /// Returns an immediate reply to a change request, or `None` if the change should start or wait.
     fn answers_at_once(
         &self,
         server: &Server,
@@ -227,13 +226,13 @@ impl Leader {
         })
     }
 
-    /// Whether the change that a client wants has waited for its learners for the given time.
+    /// Returns whether the pending change has waited at least `timeout` for its learners.
     fn has_waited(&self, now: LocalTime, patience: Span) -> bool {
         let goal = self.wanted.and_then(|wanted| wanted.goal);
         goal.is_some_and(|(_, since)| now >= since + patience)
     }
 
-    /// The reason why a change cannot begin yet.
+    /// Returns the reason why a configuration change cannot begin yet, if any.
     fn lacks_for_change(&mut self, server: &Server, turn: &Turn<'_>, to: u8) -> Option<Why> {
         if turn.config.flaws.early_change {
             return None;
@@ -249,7 +248,7 @@ impl Leader {
         Some(Why::AwaitLearner { to: to.into(), learner, matched: self.matched(learner), commit })
     }
 
-    /// Begins the change that a client wants, if it can begin now.
+    /// Begins the pending configuration change if nothing blocks it.
     pub(super) fn maybe_begin_change(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         let InForce { now, next } = server.members.latest().in_force;
         if let Some(Wanted { id, to, .. }) = self.wanted
@@ -277,8 +276,8 @@ impl Leader {
         self.append(server, turn, Command { request, op: change_to(to) });
     }
 
-    /// Continues a change when its entry is committed. Returns `Break` if the leader has no vote after the
-    /// change.
+    /// Advances a configuration change once its log entry is committed. Returns `Break` if the leader must step
+    /// down because it is no longer a voter.
     pub(super) fn on_committed(&mut self, server: &mut Server, turn: &mut Turn<'_>) -> ControlFlow<()> {
         let Step { index, in_force: InForce { now, next }, request } = server.members.latest();
         if index > Index(0) && index <= server.commit {

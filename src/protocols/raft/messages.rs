@@ -5,20 +5,20 @@ use crate::model::declare::{messages, variants};
 use crate::model::{Entry, EntryId, Fact, Forge, Forgery, Index, Message as MessageTrait, Term};
 use std::sync::Arc;
 
-/// Successive entries of a log. A single one, as under load, needs no allocation. Many are shared by the
-/// message, its copies and the write.
+/// A batch of consecutive log entries. A single entry, the usual case under load, needs no allocation. Larger
+/// batches are shared by the message, its copies and the disk write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Entries {
-    /// None: a heartbeat.
+    /// No entries, as in a heartbeat.
     None,
-    /// One.
+    /// A single entry.
     One(Entry),
-    /// Two or more.
+    /// Two or more entries.
     Many(Arc<[Entry]>),
 }
 
 impl Entries {
-    /// These entries.
+    /// Creates a batch by copying a slice.
     #[must_use]
     pub fn of(entries: &[Entry]) -> Self {
         match entries {
@@ -44,7 +44,7 @@ impl Entries {
         self.as_slice().len() as u32
     }
 
-    /// Whether there is none.
+    /// Returns whether the batch has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.as_slice().is_empty()
@@ -191,11 +191,11 @@ impl MessageTrait for Message {
     fn promises(&self) -> bool {
         match self {
             Self::Voted(voted) => voted.granted,
-            // Answers to heartbeats, and refusals, count as promises, too: a leader's lease may depend on
-            // them, and servers with a term on disk respect the lease after a restart.
+            // Heartbeat replies and rejections also wait for the disk. A leader's lease may depend on them, and a
+            // server respects the lease after a restart only if it has a term on disk.
             Self::Appended(_) | Self::Rejected(_) => true,
-            // Candidates and leaders send what is in their logs, on disk or not. Their own vote and
-            // acknowledgement are messages to themselves, and wait for the disk like any other's.
+            // Candidates and leaders send without waiting for the disk. Their own votes and acknowledgements are
+            // messages to themselves, which wait for the disk like those of other servers.
             Self::PreVote(_)
             | Self::PreVoted(_)
             | Self::RequestVote(_)

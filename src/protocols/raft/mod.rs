@@ -166,5 +166,5 @@ pub use why::Why;
 
 use crate::model;
 
-/// A step of a server.
+/// The context through which a server sends messages, sets timers and writes to disk while it handles one input.
 type Turn<'a> = model::Turn<'a, Raft>;

@@ -1,5 +1,4 @@
-//! A server: the entry point for all inputs, the comparison of terms, and the table that assigns messages to
-//! roles.
+//! The Raft node, which receives all inputs, checks their terms and dispatches messages to the roles.
 
 use super::members::Members;
 use super::transfer::Transfer;
@@ -53,7 +52,8 @@ impl Protocol for Raft {
         Config::new(setup)
     }
 
-    /// A leader reported its own write only if it might commit alone.
+    /// Decides whether a message gets a sequence number. Saved scenarios refer to messages by these numbers. To
+    /// keep them valid, a leader's acknowledgement to itself stays unnumbered unless the leader might commit alone.
     fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> Numbering {
         let is_new = from == to
             && matches!(message, Message::Appended(_))
@@ -230,10 +230,10 @@ impl Protocol for Raft {
 }
 
 impl Raft {
-    /// Compares terms (§5.1): the server enters a later term, and tells the sender of an earlier one. Returns
-    /// whether the message is to be handled.
+    /// Compares the message's term with the current term (§5.1), and returns whether to handle the message. The
+    /// server adopts a newer term and rejects an older term.
     fn passes_gate(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
-        // A pre-vote is about a term in which no server has to be yet (dissertation §9.6).
+        // A pre-vote refers to a future term, which must not be adopted (dissertation §9.6).
         if let Message::PreVote(_) | Message::PreVoted(PreVoted { granted: true, .. }) = message {
             return true;
         }
@@ -247,7 +247,7 @@ impl Raft {
         }
     }
 
-    /// Answers a message of an earlier term.
+    /// Rejects a request from an older term by replying with the current term. Other stale messages are ignored.
     fn tell_term(&self, turn: &mut Turn<'_>, from: NodeId, message: &Message) {
         let (term, mine) = (message.term(), self.server.term());
         match message {
@@ -269,10 +269,9 @@ impl Raft {
         }
     }
 
-    /// Enters the later term of a message, unless the server hears a leader and therefore ignores the
-    /// candidate that asks. Returns whether the message is to be handled in that term. Answers are not
-    /// handled: the server has asked nothing in that term. Nor is `TimeoutNow`, which counts only if it comes
-    /// from a leader that the server follows.
+    /// Adopts a message's newer term, unless it is a vote request that the server ignores because it has a leader.
+    /// Returns whether to handle the message. Replies are dropped because the server has sent no requests in the
+    /// new term, and `TimeoutNow` is dropped because it is valid only from the server's current leader.
     fn enters_term_of(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) -> bool {
         let term = message.term();
         if let Message::RequestVote(RequestVote { told: false, .. }) = message
@@ -367,7 +366,7 @@ impl Raft {
                 self.maybe_step_down(turn, leads);
             }
             (Role::Leader(leader), Timer::Transfer) => leader.on_transfer_timer(server, turn),
-            // A user can let any timer run out, even one that was never set.
+            // A user can fire any timer, even one that was never set.
             (Role::Leader(_), Timer::Election | Timer::Contact | Timer::Quorum)
             | (
                 Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_),
@@ -386,7 +385,7 @@ impl Raft {
         turn.reply(id, Outcome::Redirect(leader));
     }
 
-    /// The leader of its term, if it knows one.
+    /// Returns the leader of the current term, if known.
     pub(super) fn leader(&self) -> Option<NodeId> {
         match &self.role {
             Role::Follower(follower) => follower.leader,
@@ -395,8 +394,9 @@ impl Raft {
         }
     }
 
-    /// Whether the leader was heard within the shortest election time-out. This is only noted if PreVote or
-    /// CheckQuorum is on. Only progress depends on it, since a user can let the timer run out at any moment.
+    /// Returns whether the server has heard from the leader within the minimum election timeout. This is tracked
+    /// only if PreVote or CheckQuorum is enabled. Safety must not depend on it, because a user can fire the timer
+    /// at any time.
     pub(super) const fn is_in_touch(&self) -> bool {
         match &self.role {
             Role::Follower(follower) => follower.in_touch,
@@ -405,7 +405,7 @@ impl Raft {
         }
     }
 
-    /// Whether the server ignores candidates, so that they cannot depose a leader that is heard (dissertation
+    /// Returns whether the server ignores vote requests to protect an active leader from disruption (dissertation
     /// §4.2.3).
     fn holds_to_leader(&self, turn: &Turn<'_>) -> bool {
         self.server.is_bound(turn.now) || turn.config.holds_to_leader() && self.is_in_touch()
@@ -428,14 +428,14 @@ impl Raft {
         self.server.write_vote(turn, term, None);
     }
 
-    /// Follows again if a leader has stepped down.
+    /// Becomes a follower if `leads` is `Break`, which is how the leader's message and timer handlers ask to step down.
     fn maybe_step_down(&mut self, turn: &mut Turn<'_>, leads: ControlFlow<()>) {
         if leads.is_break() {
             self.become_follower(turn, None);
         }
     }
 
-    /// Appends a command to the log, if this server leads. Returns whether it does.
+    /// Appends a command to the log if this server is the leader. Returns whether it was appended.
     pub(crate) fn propose(&mut self, turn: &mut Turn<'_>, command: Command) -> bool {
         match &mut self.role {
             Role::Leader(leader) => {
@@ -462,10 +462,10 @@ impl Raft {
         durable.log.iter_from(*commit + 1).map(|entry| entry.command)
     }
 
-    /// Checks conditions on a single server that must hold after every step.
+    /// Asserts the single-server invariants, which must hold after every step.
     ///
     /// # Panics
-    /// If a condition does not hold, which is a bug in this module.
+    /// Panics if an invariant is violated, which indicates a bug in this module.
     pub fn invariants(&self, config: &Config) {
         let server @ Server { me, durable, commit, bound, .. } = &self.server;
         assert!(*commit <= durable.log.last_index(), "commits entries that it does not have");

@@ -1,4 +1,4 @@
-//! The picture of Raft: a ring of servers, beside their logs.
+//! The diagram layout for Raft: a ring of servers next to their logs.
 
 use super::{COMMIT, ELECT};
 use crate::model::picture::{Label, Layout};

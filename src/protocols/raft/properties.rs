@@ -1,11 +1,11 @@
-//! Says why Raft makes no progress although a quorum is in touch, where only some links are cut.
+//! Explains why Raft makes no progress during a partial partition, even though a quorum is connected.
 
 use super::{COMMIT, ELECT};
 use crate::check::{Eventually, Wait};
 use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Text, Time, Witness};
 use crate::sim::{Heard, Nodes, Step};
 
-/// A goal whose witness names the cause, if it is one that only Raft has.
+/// Wraps a liveness check. When the check fails, adds a Raft-specific cause to the violation report, if one is known.
 #[derive(Clone)]
 pub(super) struct Explained<G> {
     pub goal: G,
@@ -55,7 +55,7 @@ impl<G: Eventually + Clone + 'static> Eventually for Explained<G> {
     }
 }
 
-/// A sentence about the nodes `who`.
+/// Returns a sentence that explains the lack of progress, and the nodes for its `who` placeholder.
 fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
     let (up, is_quorum) = (nodes.up(), |node, phase, set| nodes.rule_of(node).is_quorum(phase, set));
     let hubs: NodeSet = up.iter().filter(|node| is_quorum(*node, ELECT, nodes.in_touch(*node))).collect();

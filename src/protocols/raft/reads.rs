@@ -6,72 +6,73 @@
 use super::{COMMIT, Config, Leader, Server, Turn, Why};
 use crate::model::{LocalTime, NodeId, Op, RequestId};
 
-/// How clients' reads are answered.
+/// How the leader serves client reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reads {
-    /// As entries of the log, like writes.
+    /// Reads go through the log, like writes.
     Log,
-    /// After a round of heartbeats.
+    /// Reads are served after a round of heartbeats confirms leadership.
     ReadIndex,
-    /// At once, as long as the leader has a lease from a round of heartbeats.
+    /// Reads are served immediately while the leader holds a lease from a round of heartbeats.
     Lease,
-    /// At once, without any check: a flaw.
+    /// Reads are served immediately without confirming leadership. This is a flaw.
     Local,
 }
 
-/// The rounds of heartbeats in a leader's term, and the reads that wait for one.
+/// The heartbeat rounds that confirm leadership in the current term, and the reads waiting for them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Rounds {
-    /// The last round that has begun.
+    /// The number of the most recently started heartbeat round.
     begun: u32,
-    /// The last round that a quorum has answered.
+    /// The number of the latest heartbeat round that a quorum has acknowledged.
     confirmed: u32,
-    /// The last round that each server has answered; empty if reads never wait for rounds.
+    /// The latest heartbeat round that each server has acknowledged, indexed by node. Empty unless ReadIndex or
+    /// lease reads are enabled.
     acked: Vec<u32>,
-    /// The rounds that are not confirmed, and the time at which each began.
+    /// The number and start time of each heartbeat round that a quorum has not acknowledged yet.
     started: Vec<(u32, LocalTime)>,
     /// The time until which no other server can be elected.
     lease: LocalTime,
-    /// Whether another server was told to stand for election. Then there is no lease any more.
+    /// Whether the lease is revoked because the leader asked a successor to start an election.
     handed: bool,
     waiting: Vec<Waiting>,
 }
 
-/// A read that waits.
+/// A read that is waiting for leadership to be confirmed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Waiting {
-    /// The round that it waits for.
+    /// The heartbeat round that must be confirmed before the read is served.
     round: u32,
     id: RequestId,
     op: Op,
 }
 
-/// The maximal number of rounds that may be under way. With more, the oldest is given up.
+/// The maximum number of unconfirmed rounds that are tracked. Beyond this, the oldest is dropped.
 const STARTED_MAX: usize = 8;
 
 impl Rounds {
-    /// Creates the state before the first round. Answers are counted only if reads may wait for them.
+    /// Creates the state before the first heartbeat round. Acknowledgements are tracked only for ReadIndex and
+    /// lease reads.
     pub(super) fn new(config: &Config, nodes: usize) -> Self {
         let counts = matches!(config.reads, Reads::ReadIndex | Reads::Lease);
         Self { acked: if counts { vec![0; nodes] } else { Vec::new() }, ..Self::default() }
     }
 
-    /// The round of the messages that are sent now.
+    /// Returns the round number to include in outgoing messages.
     pub(super) const fn begun(&self) -> u32 {
         self.begun
     }
 
-    /// Whether answers are counted. If not, no read ever waits.
+    /// Returns whether heartbeat replies are tracked, which is needed only for ReadIndex and lease reads.
     pub(super) const fn are_counted(&self) -> bool {
         !self.acked.is_empty()
     }
 
-    /// The number of reads that wait.
     pub(super) fn waiting(&self) -> u32 {
         self.waiting.len() as u32
     }
 
-    /// Ends the lease for good: another server may be elected at any time.
+    /// Revokes the lease permanently, because another server may now be elected at any time.
     pub(super) fn hand_over(&mut self) {
         self.handed = true;
     }
@@ -89,7 +90,8 @@ impl Rounds {
 }
 
 impl Leader {
-    /// Answers a read without the log, if the settings say so. Returns false if it has to go through the log.
+    /// Serves or queues a read without using the log, if the settings allow it. Returns `false` if the operation
+    /// must go through the log.
     pub(super) fn on_read(&mut self, server: &Server, turn: &mut Turn<'_>, id: RequestId, op: Op) -> bool {
         if turn.config.reads == Reads::Log {
             return false;
@@ -126,7 +128,7 @@ impl Leader {
         true
     }
 
-    /// Begins a round if a read waits for one and none is under way.
+    /// Starts a heartbeat round if reads are pending and no round is in progress.
     pub(super) fn maybe_begin_round(&mut self, server: &Server, turn: &mut Turn<'_>) {
         let Rounds { begun, confirmed, waiting, .. } = &*self.rounds;
         if begun <= confirmed && !waiting.is_empty() && server.has_own_commit() {
@@ -136,7 +138,8 @@ impl Leader {
         }
     }
 
-    /// Begins a round with the next heartbeats, if a read waits for one or a lease has to be renewed.
+    /// Makes the next periodic heartbeats start a new round of leadership confirmation, if a read is pending or a
+    /// lease has to be renewed.
     pub(super) fn begin_round_with_heartbeat(&mut self, server: &Server, turn: &Turn<'_>) {
         let wanted = turn.config.reads == Reads::Lease || !self.rounds.waiting.is_empty();
         if wanted && server.has_own_commit() {
@@ -144,8 +147,8 @@ impl Leader {
         }
     }
 
-    /// Notes that a server has answered a message of a round, and answers the reads that have waited for
-    /// that.
+    /// Records a server's acknowledgement of a heartbeat round, and serves the reads whose round is now confirmed
+    /// by a quorum.
     pub(super) fn on_round(&mut self, server: &Server, turn: &mut Turn<'_>, from: NodeId, round: u32) {
         let rounds = &mut *self.rounds;
         // Answers are not counted if reads never wait for them.

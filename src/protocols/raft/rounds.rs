@@ -1,4 +1,5 @@
-//! The rounds of Raft, and the words for them in a sequence diagram.
+//! Describes Raft's request-reply rounds (pre-vote, election and append), so that sequence diagrams can group and
+//! label their messages.
 
 use super::{COMMIT, ELECT};
 use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};

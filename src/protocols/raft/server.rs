@@ -15,17 +15,17 @@ pub struct Server {
     pub(super) machine: Machine,
     /// The configurations in the log.
     pub(super) members: Members,
-    /// With leases: the time until which the server helps no other server to be elected.
+    /// The time until which the server respects the leader's lease by not helping to elect another server.
     pub(super) bound: LocalTime,
 }
 
 impl Server {
-    /// The term of the server.
+    /// Returns the current term.
     pub(super) const fn term(&self) -> Term {
         self.durable.term
     }
 
-    /// Puts a term and a vote on disk.
+    /// Persists the current term and vote.
     pub(super) fn write_vote(&mut self, turn: &mut Turn<'_>, term: Term, voted_for: Option<NodeId>) {
         let written = if turn.config.flaws.forgets_vote { None } else { voted_for };
         turn.persist(&mut self.durable, Write::Vote { term, voted_for: written });
@@ -59,13 +59,13 @@ impl Server {
         self.maybe_snapshot(turn);
     }
 
-    /// Whether a leader may still rely on this server to help no other server. This does not depend on the
-    /// server's present term, or on timers that have run out.
+    /// Returns whether a leader's lease may still depend on this server not voting for anyone else. The result is
+    /// independent of the current term and of fired timers.
     pub(super) fn is_bound(&self, now: LocalTime) -> bool {
         now < self.bound
     }
 
-    /// Binds the server for the shortest election time-out, if leaders rely on that (dissertation §6.4.1).
+    /// Grants the leader a lease for the minimum election timeout, if leases are enabled (dissertation §6.4.1).
     pub(super) fn bind(&mut self, config: &Config, now: LocalTime) {
         if config.leases() {
             self.bound = now + config.set.election.least;

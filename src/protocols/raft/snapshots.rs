@@ -12,9 +12,9 @@ use std::sync::Arc;
 pub struct Snapshot {
     /// The last entry that the snapshot replaces (lastIncludedIndex, lastIncludedTerm).
     pub base: Base,
-    /// The configuration at that entry.
+    /// The configuration as of the last included entry.
     pub members: Step,
-    /// The machine after that entry.
+    /// The state machine after applying the last included entry.
     pub machine: Machine,
 }
 

@@ -1,4 +1,4 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::Message;
 use crate::inside::joined_flaws;
@@ -7,7 +7,7 @@ use crate::model::declare::{choices, flaws, number, phases, range, roles, settin
 use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of Raft.
+/// The static description of Raft.
 pub const SPEC: Spec = Spec {
     id: "raft",
     name: text!("name", "Raft"),

@@ -1,23 +1,23 @@
-//! Handing over the leadership (dissertation §3.10): the leader brings one follower's log up to date, and
-//! tells this follower to stand for election at once.
+//! Leadership transfer (dissertation §3.10). The leader brings a follower's log up to date and then tells it to
+//! start an election immediately.
 //!
-//! A hand-over begins when a user lets the timer `Transfer` run out. From then on this timer is its time
-//! limit.
+//! A user starts a transfer by firing the `Transfer` timer, which then serves as the transfer's timeout.
 
 use super::{Leader, Raft, Server, TimeoutNow, Timer, Turn, Why};
 use crate::model::{LocalTime, NodeId};
 
-/// A hand-over that is under way.
+/// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transfer {
-    /// The successor.
+    /// The server that should become the leader.
     pub to: NodeId,
     /// Whether the successor has been told to stand for election.
     pub told: bool,
 }
 
 impl Leader {
-    /// Hands over if a user let the timer run out, and gives up if it ran out by itself.
+    /// Aborts the transfer in progress, which has timed out. If there is none, a user fired the timer, so this
+    /// starts a transfer.
     pub(super) fn on_transfer_timer(&mut self, server: &Server, turn: &mut Turn<'_>) {
         if let Some(Transfer { to, .. }) = self.transfer.take() {
             turn.because(Why::GiveUpTransfer { to });
@@ -41,7 +41,7 @@ impl Leader {
             && self.matched(to) == index
         {
             self.transfer = Some(Transfer { to, told: true });
-            // The successor is elected although servers still hear this leader: its lease is over.
+            // The successor can be elected while servers are still in contact with this leader, so the lease must end.
             self.rounds.hand_over();
             turn.because(Why::TellToStand { to, index });
             turn.send(to, TimeoutNow { term: server.term() });
@@ -55,7 +55,7 @@ impl Raft {
         let term = self.server.term();
         if self.leader() == Some(from) && self.server.is_voter(turn.config) {
             turn.because(Why::StandAtOnce { leader: from, term: term.next() });
-            // The leader to which this server was bound no longer relies on any server.
+            // The leader has given up the lease that this server granted.
             self.server.bound = LocalTime(0);
             self.become_candidate(turn, true);
         } else {

@@ -1,10 +1,10 @@
-//! The voter: the answers of a server, in any role, to requests for its vote.
+//! Handles vote and pre-vote requests, which a server can receive in any role.
 
 use super::{PreVote, PreVoted, Raft, RequestVote, Server, Timer, Turn, Voted, Why};
 use crate::model::{EntryId, NodeId};
 
 impl Raft {
-    /// Answers whether the server would vote for a candidate. This changes nothing (dissertation §9.6).
+    /// Replies whether the server would vote for the candidate, without changing any state (dissertation §9.6).
     pub(super) fn on_pre_vote(&mut self, turn: &mut Turn<'_>, candidate: NodeId, ask: &PreVote) {
         let PreVote { term, last } = *ask;
         let (mine, voted_for) = (self.server.term(), self.server.durable.voted_for);
@@ -27,9 +27,8 @@ impl Raft {
         turn.send(candidate, PreVoted { term: if granted { term } else { mine }, granted });
     }
 
-    /// Votes only once in a term, for the first candidate that asks and whose log is at least as up-to-date
-    /// as the server's own (§5.2, §5.4.1). While a leader relies on this server, it votes only for the
-    /// successor that the leader chose.
+    /// Grants at most one vote per term, to the first candidate whose log is at least as up-to-date as the server's
+    /// own (§5.2, §5.4.1). While a lease is in effect, the server votes only for the leader's chosen successor.
     pub(super) fn on_request_vote(&mut self, turn: &mut Turn<'_>, candidate: NodeId, ask: &RequestVote) {
         let RequestVote { term, last, told } = *ask;
         let server = &mut self.server;
@@ -37,8 +36,8 @@ impl Raft {
             Some(other) if other != candidate => {
                 (false, Why::RefuseVoteTaken { candidate, term, voted_for: Some(other) })
             }
-            // `passes_gate` stops requests for later terms, but the server may have entered this term in
-            // another way.
+            // `admit_message` blocks requests for later terms, but the server may have entered this term in another
+            // way.
             None if server.is_bound(turn.now) && !told => (false, Why::StayBound { candidate, term }),
             // If a candidate asks again, its log is checked again: a crash may have shortened it since.
             before => match server.refuses_log(candidate, last) {
@@ -52,7 +51,7 @@ impl Raft {
         };
         turn.because(why);
         if granted && server.durable.voted_for.is_none() {
-            // The election timer starts anew, so that the candidate has time to win (§5.2).
+            // Reset the election timer so that the candidate has time to win (§5.2).
             turn.set_timer(Timer::Election, turn.config.set.election);
             server.write_vote(turn, term, Some(candidate));
         }
@@ -61,8 +60,8 @@ impl Raft {
 }
 
 impl Server {
-    /// The reason to refuse a candidate whose log ends with `last`: this log is less up-to-date than the
-    /// server's own (§5.4.1).
+    /// Returns the reason to reject a candidate whose log ends with `last`, or `None` if that log is at least as
+    /// up-to-date as the server's own (§5.4.1).
     fn refuses_log(&self, candidate: NodeId, last: EntryId) -> Option<Why> {
         let mine = self.durable.log.last();
         if last >= mine {

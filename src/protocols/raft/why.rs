@@ -1,4 +1,5 @@
-//! Why a node acts: every rule, and where the papers have it.
+//! The protocol rules that a server reports to explain its actions. Each rule cites the section of the Raft paper
+//! or dissertation that it comes from, if any.
 
 use crate::model::declare::reasons;
 use crate::model::{Index, NodeId, Term, Weight};

@@ -1,4 +1,4 @@
-//! Everything fixed for a run: the nodes that keep each shard, and the thresholds.
+//! The configuration of a run, including each shard's replicas and quorum thresholds.
 
 use super::mvcc::Options;
 use super::{Flaws, Set};
@@ -7,7 +7,7 @@ use crate::model::{NodeId, NodeSet, Protocol, SettingValue, Settings, Setup};
 use crate::quorum::Rule;
 use crate::raft::{self, Raft};
 
-/// Everything fixed for a run.
+/// The static configuration of two-phase commit over Raft: the shards, settings and enabled flaws.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The configuration of each shard's log.
@@ -15,7 +15,7 @@ pub struct Config {
     pub(super) nodes: usize,
     pub(super) set: Set,
     pub(super) flaws: Flaws,
-    /// `None` if no versions are kept.
+    /// The MVCC options, or `None` if MVCC is disabled.
     pub(super) mvcc: Option<Options>,
 }
 
@@ -23,7 +23,7 @@ impl Config {
     pub(super) fn new(setup: &Setup<'_>) -> Self {
         let set = Set::of(setup.settings);
         let rule = setup.rule.clone();
-        // The nodes of each shard were fixed when the run began: a change of weights moves no data.
+        // Shard membership is fixed at the start of the run, because changing weights does not move data.
         let groups = groups(&Rule::new(setup.dealt(), &[]), set.shards as usize);
         let mut heads = [NodeId(0); SHARDS_MAX];
         for (head, group) in heads.iter_mut().zip(&groups) {
@@ -52,26 +52,26 @@ impl Config {
         }
     }
 
-    /// The log of a node's group.
+    /// Returns the Raft configuration of the node's shard.
     pub(super) fn log_of(&self, node: NodeId) -> &raft::Config {
         let own = self.shards.iter().find(|shard| shard.servers.contains(node));
         // Every node of the cluster is in a group. A node outside of the cluster is in none.
         own.unwrap_or(&self.shards[0])
     }
 
-    /// The nodes that keep a shard.
+    /// Returns the replicas of a shard.
     pub(super) fn group(&self, place: u8) -> NodeSet {
         self.shards.get(usize::from(place)).map_or(NodeSet::EMPTY, |shard| shard.servers)
     }
 
-    /// The shard that a node helps to keep.
+    /// Returns the index of the shard that the node replicates.
     pub(super) fn shard_of(&self, node: NodeId) -> Option<usize> {
         self.shards.iter().position(|shard| shard.servers.contains(node))
     }
 }
 
-/// Divides the nodes with a weight into runs of about equal length. A node without a weight joins the group
-/// of the node before it.
+/// Divides the voters into consecutive groups of roughly equal size. A node with zero weight joins the preceding
+/// node's group.
 fn groups(rule: &Rule, wanted: usize) -> Vec<NodeSet> {
     let voters = rule.voters();
     let count = wanted.clamp(1, SHARDS_MAX).min(voters.len().max(1));

@@ -1,12 +1,12 @@
-//! The shard that keeps a transaction's first register: it begins the transaction, waits for the vote, and
-//! decides.
+//! The coordinator role. The shard that owns a transaction's first register starts the transaction, waits for the
+//! other shard's vote and decides.
 
 use super::office::{Open, Want};
 use super::{Ended, Inquire, Office, Prepare, Server, Turn, Why};
 use crate::machines::Partition;
 use crate::model::{Ballot, Command, Input, NodeId, Op, Outcome};
 
-/// How often a shard is asked again for its vote before the transaction is given up.
+/// The maximum number of times that a prepare request is resent before the transaction is aborted.
 const TRIES_MAX: u8 = 8;
 
 impl Office {
@@ -100,8 +100,8 @@ impl Office {
         }
     }
 
-    /// A shard in doubt asks for an outcome. If this shard does not know the transaction, it aborts it, and
-    /// answers once the abort is in its log.
+    /// Handles an in-doubt shard's inquiry about an outcome. An unknown transaction is aborted, and the reply is
+    /// sent once the abort is in the log.
     pub(super) fn on_inquire(
         &mut self,
         server: &mut Server,
@@ -159,12 +159,12 @@ impl Server {
         } else if let Some(office) = office {
             office.take_up(self, turn, command);
         } else {
-            // Raft answers with the name of the leader.
+            // Raft redirects the client to the leader.
             self.step(turn, Input::Request { id: request, op }, None);
         }
     }
 
-    /// The decision to commit is in the logs of a quorum, so it may be told now.
+    /// Announces a commit decision once it is replicated on a quorum.
     pub(super) fn on_committed(&mut self, turn: &mut Turn<'_>, tx: Ballot, command: &Command) {
         if self.shard().outcome(tx) != Some(true) {
             return;
@@ -176,7 +176,7 @@ impl Server {
         }
     }
 
-    /// The decision to abort is in the logs of a quorum: the client is told, and the nodes that have asked.
+    /// Announces an abort to the client and to inquiring nodes once it is replicated on a quorum.
     pub(super) fn on_aborted(&mut self, turn: &mut Turn<'_>, tx: Ballot, office: Option<&mut Office>) {
         self.decide(turn, tx, Command::NOOP);
         if !self.leads() {
@@ -184,7 +184,7 @@ impl Server {
         }
         turn.because(Why::TellAbort { tx });
         turn.reply(Partition::request(tx), Outcome::Refused);
-        // A leader that was elected in this step has no office yet, and has not been asked.
+        // A leader elected in this step has no leader state yet and has received no inquiries.
         if let Some(office) = office {
             for (_, to) in office.askers.extract_if(.., |(asked, _)| *asked == tx) {
                 turn.send(to, Ended { term: self.term(), tx, commit: false });
@@ -192,7 +192,7 @@ impl Server {
         }
     }
 
-    /// Tells the outcome of a transaction that this shard coordinates, if it is known here.
+    /// Sends the outcome of a transaction that this shard coordinates. Returns `false` if the outcome is unknown.
     pub(super) fn answer_known(&self, turn: &mut Turn<'_>, to: NodeId, tx: Ballot) -> bool {
         let known = self.shard().outcome(tx).filter(|_| self.partition().coordinates(tx));
         if let Some(commit) = known {

@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for two-phase commit over Raft: its guarantees, its checked properties and the scenarios
+//! that demonstrate them.
 
 use super::mvcc::Options;
 use super::properties::OfGroups;
@@ -46,7 +47,6 @@ impl Listed for ReplicatedCommit {
                  available, but a commit still needs a yes vote from every participating shard."
             )],
         },
-        // The phases of each group: elect, commit.
         properties: || {
             vec![
                 Box::new(CommitAgreement::default()),
@@ -66,8 +66,7 @@ impl Listed for ReplicatedCommit {
             let (election, heartbeat) = (set.election.most.0, set.heartbeat.0);
             let (retry, doubt) = (set.retry.most.0, set.doubt.most.0);
             let leads = 5 * election + heartbeat;
-            // The time for all repeated questions for a missing vote, and then the same time for a request that
-            // waits for the lock.
+            // Allow time for all prepare retries, and the same time again for a request that is waiting for the lock.
             let patience = Span(leads + 2 * (10 * retry + 2 * doubt) + 4 * heartbeat);
             Goals {
                 eventually: vec![
@@ -116,7 +115,7 @@ impl Listed for Versioned {
     };
 }
 
-/// The most that the clock of a node can be ahead of true time and behind it until `end`, in µs.
+/// Returns how far the node's clock can be ahead of and behind true time until `end`, in µs.
 fn clock_error(plan: &Plan, node: NodeId, end: Time) -> (u64, u64) {
     let (mut ahead, mut behind) = (0, 0);
     for fault in &plan.fault_specs() {
@@ -134,19 +133,21 @@ fn clock_error(plan: &Plan, node: NodeId, end: Time) -> (u64, u64) {
     )
 }
 
-/// A commit wait lasts twice the bound, and until the slowest clock has caught up with the fastest, whether or not they
-/// are within the bound. A request may wait for another's before its own.
+/// Extends the liveness deadlines to allow for commit wait. A commit wait lasts twice the clock error bound, plus
+/// the time for the slowest clock to catch up with the fastest, even if they exceed the bound. A request may sit
+/// through another request's commit wait before its own.
 fn clock_waits(goals: &mut Goals, plan: &Plan, settings: &Settings, end: Time) {
     let Some(options) = Options::of(settings) else { return };
     let errors = NodeId::all(plan.rule.nodes()).map(|node| clock_error(plan, node, end));
     let (ahead, behind) = errors.fold((0, 0), |most, own| (own.0.max(most.0), own.1.max(most.1)));
     let wait = Span(2 * options.error.0 + (ahead + behind).max(2 * options.error.0));
     let wait = plan.clocks.iter().map(|clock| clock.true_span(wait)).fold(wait, Span::max);
-    // The first goal, a leader, waits for none.
+    // The first goal, electing a leader, involves no commit wait.
     goals.eventually.iter_mut().skip(1).for_each(|(_, patience)| patience.0 += 2 * wait.0);
 }
 
-/// With versions, reads are fresh only while every clock is within the bound. No clock is ever corrected.
+/// Returns why `property` is not guaranteed with these clocks, if that is the case. MVCC reads are fresh only while
+/// every clock is within the error bound, and clocks are never corrected.
 fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> {
     let options = Options::of(settings).filter(|_| [EXTERNAL.id, LINEARIZABLE.id].contains(&property))?;
     let is_off = |node: NodeId| {

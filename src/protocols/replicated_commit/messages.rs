@@ -72,7 +72,7 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // Statements of a group are already committed in its log.
+            // These messages depend only on state that is already committed in the shard's log.
             Self::Prepare(_) | Self::Vote(_) | Self::Ended(_) | Self::Inquire(_) => false,
             Self::Raft(message) => message.promises(),
         }
@@ -87,7 +87,7 @@ impl model::Message for Message {
     }
 }
 
-/// The state that survives a crash: that of a Raft server, and nothing else.
+/// The durable state, which is exactly a Raft server's durable state.
 pub type Durable = raft::Durable;
 /// One write to disk.
 pub type Write = raft::Write;

@@ -123,5 +123,5 @@ use crate::model;
 use office::Office;
 use server::Server;
 
-/// A step of a node.
+/// The context through which a node sends messages, sets timers and writes to disk while it handles one input.
 type Turn<'a> = model::Turn<'a, ReplicatedCommit>;

@@ -1,4 +1,5 @@
-//! A node: a server of its shard's log. While it leads, it also speaks for the shard.
+//! The node, which is a Raft server in one shard. While it is the leader, it also represents the shard in two-phase
+//! commit.
 
 use super::{
     Config, Durable, Inquire, Leading, Message, Office, Prepare, SPEC, Server, Timer, Turn, Vote, Why,
@@ -9,7 +10,7 @@ use crate::model::{
     Spec, Value,
 };
 
-/// A node.
+/// A node that runs two-phase commit across Raft-replicated shards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicatedCommit {
     pub(super) server: Server,
@@ -30,7 +31,7 @@ impl Protocol for ReplicatedCommit {
         Config::new(setup)
     }
 
-    /// Each shard counts votes by its own rule.
+    /// Returns the quorum rule of the node's shard, because each shard forms its own quorums.
     fn counts_by(config: &Config, node: NodeId) -> Option<&Rule> {
         let rule = &config.log_of(node).rule;
         Some(rule)
@@ -41,7 +42,8 @@ impl Protocol for ReplicatedCommit {
         crate::raft::Raft::numbering(config.log_of(from), from, to, message)
     }
 
-    /// A transaction over the first two shards.
+    /// Returns a sample client operation: a transaction that writes `count` to a register in each of the first two
+    /// shards.
     fn asks(count: u8) -> Op {
         Op::Pair { a: Key(0), b: Key(1), value: Value(count.into()) }
     }
@@ -161,8 +163,8 @@ impl ReplicatedCommit {
         }
     }
 
-    /// Takes or leaves the office if Raft's leader has changed. A leader then goes on with the requests whose lock
-    /// has become free.
+    /// Creates or drops the leader state when Raft leadership changes. A leader then resumes the requests whose
+    /// locks have been released.
     fn keep_office(&mut self, turn: &mut Turn<'_>) {
         let Self { server, office } = self;
         if let Some(old) = office.take_if(|office| !server.leads() || office.term != server.term()) {

@@ -12,28 +12,28 @@ pub(super) struct Office {
     pub(super) term: Term,
     /// Transactions that this leader coordinates and has not decided, the oldest first. They hold locks here.
     pub(super) open: Vec<Open>,
-    /// Transactions of other shards that hold locks at the end of the log, with their registers here.
+    /// The transactions coordinated by other shards that hold locks as of the end of the log, each with its locked
+    /// local registers.
     held: Vec<(Ballot, [Option<Key>; 2])>,
-    /// Transactions whose end is in the part of the log that is not applied yet.
+    /// The transactions whose commit or abort record is logged but not yet applied.
     pub(super) ending: BTreeSet<Ballot>,
-    /// Requests and transactions that wait for a lock, in order, and the identifiers of their requests.
+    /// The requests and transactions waiting for a lock, in arrival order.
     pub(super) waiting: Vec<Want>,
     queued: BTreeSet<RequestId>,
     /// Whether a lock has become free since the waiting requests were last checked.
     stirred: bool,
-    /// The nodes that will be told a decision once it is in the logs of a quorum.
+    /// The nodes that inquired about a transaction. They receive its outcome once it is replicated on a quorum.
     pub(super) askers: Vec<(Ballot, NodeId)>,
-    /// Whether the timers for a retry and for a doubt are running.
     pub(super) retrying: bool,
     pub(super) doubting: bool,
 }
 
-/// A transaction that waits for a vote.
+/// A transaction whose coordinator is waiting for the participant's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Open {
     pub(super) tx: Ballot,
     pub(super) command: Command,
-    /// How often the vote has been asked for again.
+    /// The number of times that the prepare request has been resent.
     pub(super) tries: u8,
 }
 
@@ -47,7 +47,7 @@ pub(super) enum Want {
 }
 
 impl Office {
-    /// Takes over the locks and doubts in the log of a server that has begun to lead.
+    /// Creates a new leader's state, recovering locks and in-doubt transactions from its log.
     pub(super) fn new(server: &Server, turn: &mut Turn<'_>) -> Self {
         let doubts = server.in_doubt().len() as u32;
         if doubts > 0 {
@@ -92,7 +92,7 @@ impl Office {
         self.record(server, turn, Command { op: Op::End { tx, commit: false, suspects }, ..Command::NOOP });
     }
 
-    /// Notes the locks that a new record in the log takes or frees.
+    /// Updates the locks that a new log record acquires or releases.
     fn note(&mut self, own: &Partition, command: &Command) {
         if let Op::End { tx, .. } = command.op {
             self.free(tx);
@@ -109,14 +109,14 @@ impl Office {
         self.stirred |= self.held.len() < before;
     }
 
-    /// Removes a transaction from those that wait for a vote.
+    /// Removes and returns a transaction that was waiting for a vote.
     pub(super) fn close(&mut self, tx: Ballot) -> Option<Open> {
         let place = self.open.iter().position(|open| open.tx == tx)?;
         self.stirred = true;
         Some(self.open.remove(place))
     }
 
-    /// Lets a request or a transaction wait for a lock.
+    /// Queues a request or transaction until its lock is available.
     pub(super) fn wait(&mut self, want: Want) {
         self.queued.insert(want.command().request);
         self.waiting.push(want);
@@ -127,8 +127,8 @@ impl Office {
         self.queued.contains(&request)
     }
 
-    /// After a lock was freed, checks all that wait: those whose lock is free now go on, and so do
-    /// transactions whose lock is now held by an older transaction.
+    /// Rechecks the waiters after a lock is released. A waiter resumes if its lock is free, or if it is a
+    /// transaction whose lock is now held by an older transaction.
     pub(super) fn go_on(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         while std::mem::take(&mut self.stirred) {
             for want in std::mem::take(&mut self.waiting) {
@@ -150,7 +150,8 @@ impl Office {
         }
     }
 
-    /// Runs each timer for as long as there is a reason: an open transaction, or one in doubt.
+    /// Keeps the retry timer running while any transaction is open, and the doubt timer while any transaction is in
+    /// doubt.
     pub(super) fn keep_timers(&mut self, server: &Server, turn: &mut Turn<'_>) {
         let set = turn.config.set;
         let retry = (&mut self.retrying, !self.open.is_empty(), Timer::Retry, set.retry);
@@ -164,7 +165,7 @@ impl Office {
         }
     }
 
-    /// Whether a transaction, or its end, is in the part of the log that is not applied yet.
+    /// Returns whether a transaction holds participant locks or has a log record that is not yet applied.
     pub(super) fn is_on_its_way(&self, server: &Server, tx: Ballot) -> bool {
         let request = Partition::request(tx);
         let is_held = self.held.iter().any(|(held, _)| *held == tx);
@@ -172,8 +173,8 @@ impl Office {
         self.ending.contains(&tx) || is_held || is_logged
     }
 
-    /// The transaction that holds a lock that an operation needs. The locks at the end of the log count,
-    /// because a new record takes effect after all earlier ones.
+    /// Returns the transaction holding a lock that `op` needs, if any. Locks are evaluated as of the end of the
+    /// log, because a new record takes effect after all earlier records.
     pub(super) fn blocked_by(&self, server: &Server, op: Op) -> Option<Ballot> {
         let own = server.partition();
         let keys = own.local(op);

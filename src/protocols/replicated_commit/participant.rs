@@ -1,4 +1,4 @@
-//! The other shard: it prepares, votes, and waits for the outcome.
+//! The participant role, in which a shard prepares a transaction, votes and waits for the outcome.
 
 use super::office::Want;
 use super::{Ended, Inquire, Office, Prepare, Server, Turn, Vote, Why};
@@ -34,8 +34,8 @@ impl Office {
         }
     }
 
-    /// Wait-die: an older transaction waits for a younger one, but never the reverse. So no circle of waiting
-    /// transactions arises.
+    /// Prepares a transaction, resolving lock conflicts with wait-die. An older transaction waits for a younger
+    /// one, but never the reverse, so there are no deadlocks.
     pub(super) fn prepare(&mut self, server: &mut Server, turn: &mut Turn<'_>, tx: Ballot, command: Command) {
         match self.blocked_by(server, command.op) {
             Some(holder) if tx < holder => {
@@ -68,8 +68,8 @@ impl Office {
         self.record(server, turn, Command { op: Op::End { tx, commit, suspects: false }, ..Command::NOOP });
     }
 
-    /// A shard in doubt asks the whole group of the coordinator: its leader may be gone, but the group is
-    /// not.
+    /// Asks every replica of the coordinator shard about each in-doubt transaction, because that shard's leader may
+    /// have failed.
     pub(super) fn on_doubt(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         self.doubting = false;
         let doubts: Vec<Ballot> = server.in_doubt().iter().map(|known| known.id).collect();
@@ -88,7 +88,7 @@ impl Office {
 }
 
 impl Server {
-    /// The record is in the logs of a quorum: from now on the shard is in doubt, whichever node leads it.
+    /// Handles a committed prepare record. From now on, the shard is in doubt regardless of which node leads it.
     pub(super) fn on_prepared(
         &mut self,
         turn: &mut Turn<'_>,
@@ -114,7 +114,7 @@ impl Server {
         }
     }
 
-    /// The end of a transaction is in the logs of a quorum.
+    /// Handles a commit or abort record once it is replicated on a quorum.
     pub(super) fn on_end(&mut self, turn: &mut Turn<'_>, index: Index, tx: Ballot) {
         match self.shard().outcome(tx) {
             Some(false) => {

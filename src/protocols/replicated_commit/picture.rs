@@ -1,4 +1,4 @@
-//! The picture of two-phase commit over Raft: a box for each shard, with its servers, log, register and lock.
+//! The diagram layout for two-phase commit over Raft: a box for each shard, with its servers, log, register and lock.
 
 use super::mvcc::Cut;
 use super::{Config, Server};
@@ -25,7 +25,8 @@ pub(super) fn layout(config: &Config) -> Layout {
     })
 }
 
-/// `last` is the operation that the server has committed last.
+/// Adds the shard's data and lock to the card that shows a server's state in the diagram. `last` is the server's
+/// most recently committed operation.
 pub(super) fn card(shard: &Shard, last: Option<Op>, card: &mut Card) {
     let pair = text!("{0} = {1}");
     let stored = shard.stored().iter().take(2).map(|own| Chip::of(own.key).and(own.value).worded(pair));
@@ -47,13 +48,14 @@ pub(super) fn card(shard: &Shard, last: Option<Op>, card: &mut Card) {
     }
 }
 
-/// The number of the latest versions of a register that are shown.
+/// How many of a register's most recent versions are shown.
 const VERSIONS_SHOWN: usize = 2;
-/// The colour of a snapshot and of the versions that it reads. Few runs reach the term that has it too.
+/// The colour index for a snapshot and the versions that it reads. Term 4 has the same colour, but few runs reach
+/// that term.
 const SNAPSHOT_COLOUR: u32 = 4;
 
-/// Replaces the registers on a card by their versions, the oldest first, with the last snapshot as a line between them.
-/// A shard that `reads_latest` has no such line.
+/// Replaces the registers on a card with their versions, oldest first, and marks the last snapshot with a line. If
+/// `reads_latest` is set, the label says that there is no snapshot.
 pub(super) fn versions(server: &Server, cuts: &BTreeMap<Key, Cut>, reads_latest: bool, card: &mut Card) {
     let Server { versions, .. } = server;
     let first = Key(server.partition().place);

@@ -1,10 +1,11 @@
-//! The rounds of a transaction between shards, and the words for them in a sequence diagram.
+//! Describes the prepare round of a cross-shard transaction, so that sequence diagrams can group and label its
+//! messages.
 
 use crate::model::rounds::{RoundKind, RoundTable};
 
 pub(super) const ROUNDS: RoundTable = RoundTable {
     kinds: &[
-        // The leader of the other shard answers for all of it, so there is nothing to count.
+        // The other shard's leader replies for the whole shard, so there are no votes to count.
         RoundKind {
             grants: &["Prepared"],
             refusals: &["Refused"],

@@ -15,20 +15,21 @@ const SHELL: Shell<Raft, ReplicatedCommit> = Shell {
     rules: Why::WORDS.len() as u8,
 };
 
-/// A server of a shard's log.
+/// A replica of one shard, built on a Raft server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Server {
     pub(super) me: NodeId,
     pub(super) raft: Raft,
     /// The leader of each shard in the latest term that this node has heard of.
     pub(super) leaders: [Option<(Term, NodeId)>; SHARDS_MAX],
-    /// Requests for other shards.
+    /// The requests that were redirected to other shards, with their retry counts.
     pub(super) sent_on: SentOn<u32>,
-    /// The transactions for which the last step relied on the suspicion that a node has failed.
+    /// The transactions in which the node suspected a failure while handling its last input. Property checks use
+    /// this to tell justified aborts from needless ones.
     pub(super) suspected: Vec<Ballot>,
     /// Transactions of other shards that are in the applied part of this node's log.
     pub(super) begun: Sessions,
-    /// The versions of its registers; empty unless they are switched on.
+    /// The versions of the shard's registers. Empty unless MVCC is enabled.
     pub(super) versions: Versions,
 }
 
@@ -48,7 +49,7 @@ impl Server {
         server
     }
 
-    /// Lets Raft take a step.
+    /// Passes an input to Raft and handles the resulting effects.
     pub(super) fn step(&mut self, turn: &mut Turn<'_>, input: Input<Raft>, office: Option<&mut Office>) {
         let mut inner = Effects::default();
         if let Input::Request { id, op } = input
@@ -61,7 +62,7 @@ impl Server {
         self.hear(turn, &mut inner, office);
     }
 
-    /// Lets Raft append a command of the leader's own.
+    /// Proposes a command that originates at the leader rather than at a client.
     pub(super) fn propose(&mut self, turn: &mut Turn<'_>, command: Command, office: &mut Office) {
         let mut inner = Effects::default();
         self.stamp(turn, command.op, &mut inner);
@@ -133,17 +134,18 @@ impl Server {
         }
     }
 
-    /// Whether this node leads its shard right now. Its [`Office`] follows at the end of the step.
+    /// Returns whether this node currently leads its shard. Its [`ShardLeader`] state is updated only at the end of
+    /// the step.
     pub(super) fn leads(&self) -> bool {
         self.raft.inspect().leads
     }
 
-    /// The term of its group.
+    /// Returns the current Raft term.
     pub(super) fn term(&self) -> Term {
         Term(self.raft.inspect().epoch)
     }
 
-    /// The shard, as the applied part of the log has left it.
+    /// Returns the shard's state machine, which reflects the applied log entries.
     pub(super) fn shard(&self) -> &Shard {
         self.raft.machine().shard().expect("the configuration gives every log a shard as its machine")
     }
@@ -169,7 +171,8 @@ impl Server {
         }
     }
 
-    /// Reports a decision, in the slot that belongs to the transaction's number.
+    /// Reports a transaction's outcome to the property checks, as a decision in a slot derived from `tx`. A no-op
+    /// command means abort.
     pub(super) fn decide(&self, turn: &mut Turn<'_>, tx: Ballot, command: Command) {
         turn.decide(tx.slot(turn.config.nodes), command);
     }

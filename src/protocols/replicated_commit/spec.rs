@@ -1,4 +1,4 @@
-//! The fixed properties of the protocol: its roles, timers and settings, and their names.
+//! The static description of the protocol: its roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::inside::{joined_messages, joined_roles, joined_rules, joined_timers, quiet};
@@ -8,7 +8,7 @@ use crate::model::{MessageWord, RoleWord, RuleWord, Source, Span, SpanRange, Spe
 use crate::papers;
 use crate::raft;
 
-/// The fixed properties of two-phase commit over replicated shards.
+/// The static description of two-phase commit over replicated shards.
 pub const SPEC: Spec = Spec {
     id: "replicated-commit",
     name: text!("name", "2PC over Raft groups"),
@@ -71,7 +71,7 @@ roles! {
 }
 
 impl Leading {
-    /// The place of this role among all roles.
+    /// Returns this role's index in the combined list of Raft and commit roles.
     pub(super) const fn role(self) -> u8 {
         raft::SPEC.roles.len() as u8 + self as u8
     }

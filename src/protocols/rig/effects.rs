@@ -1,4 +1,5 @@
-//! The effects of a node in the rig: messages and timers wait for the test, and the rest is noted for it.
+//! Executes a node's effects in the test rig. Messages and timers wait for the test, and other effects are recorded
+//! for assertions.
 
 use super::{Rig, Site};
 use crate::model::{
@@ -30,7 +31,7 @@ impl<P: Protocol> Rig<P> {
     }
 }
 
-/// The rig around the node that has just taken a step.
+/// Applies the effects of one node's step to the rig.
 struct Around<'a, P: Protocol> {
     rig: &'a mut Rig<P>,
     me: NodeId,

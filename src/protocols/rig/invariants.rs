@@ -1,4 +1,5 @@
-//! Tests a protocol's own invariants: that each can fail, and that all hold in the simulated world.
+//! Test support for checking that each of a protocol's invariants can fail, and that all of them hold in simulated
+//! runs.
 
 use super::{Chance, registered};
 use crate::catalogue;
@@ -7,16 +8,16 @@ use crate::quorum::Rule;
 use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Plan, Progress};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// The message of a condition, and a change of a node's state that breaks it.
+/// An invariant's panic message, and a function that corrupts a node's state to violate that invariant.
 pub type Damage<P> = (&'static str, fn(&mut P));
 
-/// The message with which a check panics; `None` if it passes.
+/// Runs `check` and returns its panic message, or `None` if it passes.
 pub fn complaint(check: impl FnOnce()) -> Option<String> {
     let panic = catch_unwind(AssertUnwindSafe(check)).err()?;
     panic.downcast_ref::<&str>().map(|text| (*text).to_owned()).or_else(|| panic.downcast_ref().cloned())
 }
 
-/// Asserts that a node passes a check, and fails it after each damage, with that damage's message.
+/// Asserts that `node` passes `check`, and that each corruption makes the check panic with the expected message.
 pub fn assert_noticed<P: Protocol>(node: &P, check: impl Fn(&P), damages: &[Damage<P>]) {
     check(node);
     for (message, damage) in damages {
@@ -26,8 +27,8 @@ pub fn assert_noticed<P: Protocol>(node: &P, check: impl Fn(&P), damages: &[Dama
     }
 }
 
-/// Simulates four nodes with twins, lies, partitions and restarts, without flaws and with each one. The protocol
-/// checks its invariants in every step.
+/// Simulates four nodes, some of them Byzantine, with partitions and restarts: once for each protocol flaw and once
+/// without flaws. The protocol asserts its own invariants after every input.
 pub fn run_among_liars<P: Protocol>(threshold: u32) {
     let (mut answered, mut violated) = (0, 0);
     for flaw in P::SPEC.flaws.iter().map(Some).chain([None]) {
@@ -44,7 +45,8 @@ pub fn run_among_liars<P: Protocol>(threshold: u32) {
     assert!(answered > 100 && violated > 0, "too tame: {answered} answers, {violated} runs with violations");
 }
 
-/// A plan in which one or two of four nodes have twins, and change a third of their first messages.
+/// Returns a simulation plan in which one or two of four nodes are Byzantine. Each has a twin (a second instance
+/// with the same identity) and forges a third of its first messages.
 fn hostile_plan<P: Protocol>(threshold: u32, seed: u64) -> Plan {
     let mut chance = Chance(seed);
     let liars: Vec<NodeId> =

@@ -1,5 +1,5 @@
-//! One thing goes wrong in a run that is otherwise calm: a message comes late or twice, or a node goes
-//! down between two effects. Each such slip is tried with the same script, and pairs of them by chance.
+//! Injects single faults into an otherwise fault-free scripted test: a delayed message, a duplicated message, or a
+//! crash between two effects. The script runs once with each possible fault, and then with random pairs of faults.
 
 use super::{Chance, Parcel, Rig};
 use crate::model::{ClientId, NodeId, Op, Outcome, Protocol, RequestId};
@@ -7,24 +7,24 @@ use crate::model::{ClientId, NodeId, Op, Outcome, Protocol, RequestId};
 /// A single fault in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Slip {
-    /// The message of that number comes only before that act of the script.
+    /// Delays the given message until just before the given script step.
     Late { message: u32, act: u32 },
-    /// It comes in time, and once more then.
+    /// Delivers the given message on time, and again just before the given script step.
     Twice { message: u32, act: u32 },
-    /// The node at work goes down and starts again when the run's count of effects reaches `effects`.
+    /// Crashes and restarts a node just before it executes the run's `effects`-th effect, such as a send or a disk
+    /// write.
     Restart { effects: u32 },
 }
 
-/// The state that a rig needs to inject slips.
+/// The faults to inject into a rig, and the counters that trigger them.
 pub(super) struct Slips<P: Protocol> {
     slips: Vec<Slip>,
-    /// The numbers of messages sent, effects carried out and acts begun.
     sent: u32,
     effects: u32,
     acts: u32,
-    /// Messages that come before an act, or once more.
+    /// The delayed and duplicated messages, each with the script step before which it is delivered.
     held: Vec<(u32, Parcel<P>)>,
-    /// Whether a disk is through with a step before anything else happens, but for a slip.
+    /// Whether a step's disk writes complete before anything else happens, except for an injected fault.
     pub(super) written_soon: bool,
 }
 
@@ -35,13 +35,14 @@ impl<P: Protocol> Default for Slips<P> {
 }
 
 impl<P: Protocol> Slips<P> {
-    /// Whether the node at work goes down before this effect.
+    /// Counts one effect, such as a send or a disk write, and returns whether the node should crash before
+    /// executing it.
     pub(super) fn cuts(&mut self) -> bool {
         self.effects += 1;
         self.slips.contains(&Slip::Restart { effects: self.effects })
     }
 
-    /// A message sets out; `None` if it is held back.
+    /// Applies faults to an outgoing message. Returns `None` if the message is delayed.
     pub(super) fn send(&mut self, from: NodeId, to: NodeId, message: P::Message) -> Option<Parcel<P>> {
         self.sent += 1;
         let number = self.sent;
@@ -61,21 +62,21 @@ impl<P: Protocol> Slips<P> {
     }
 }
 
-/// A run in which slips are tried.
+/// A scripted test that is repeated with injected faults.
 pub struct Play<P: Protocol> {
-    /// A new cluster, watched.
+    /// Creates a fresh cluster with property checks enabled.
     pub cluster: fn() -> Rig<P>,
     /// A client's operations, one per request.
     pub asks: &'static [Op],
-    /// The acts of the run, in order.
+    /// The steps of the test, in order.
     pub script: &'static [fn(&mut Rig<P>)],
-    /// Lets time pass once nothing goes wrong any more: a few of these, and somebody has to lead.
+    /// Advances time after faults stop. A leader must emerge within a few calls.
     pub calm: fn(&mut Rig<P>),
 }
 
 impl<P: Protocol> Play<P> {
-    /// Plays the script with each slip alone, then with `pairs` random pairs of slips: nothing breaks, and a client
-    /// that asks again is answered in the end, and always alike.
+    /// Runs the script with each single fault, and then with `pairs` random pairs of faults. Asserts that no
+    /// property is violated, that retried requests eventually get a reply, and that all replies to a write agree.
     pub fn try_slips(&self, pairs: u32) {
         let (sent, effects) = self.play(Vec::new());
         let acts = self.script.len() as u32;
@@ -92,11 +93,12 @@ impl<P: Protocol> Play<P> {
         }
     }
 
-    /// Plays the script with these slips; returns the numbers of messages sent and effects carried out.
+    /// Runs the script with the given faults, and returns the numbers of messages sent and effects executed.
     fn play(&self, slips: Vec<Slip>) -> (u32, u32) {
-        // Shown where a test fails.
+        // This output is shown if the test fails.
         println!("{slips:?}");
-        // Messages that need not wait for the disk have left when a node goes down before its write.
+        // With slow disks, messages that do not wait for the disk are already sent when a node crashes before its
+        // write.
         let mut rig = (self.cluster)().slow_disks();
         rig.slips = Slips { slips, written_soon: true, ..Slips::default() };
         for act in self.script {
@@ -145,14 +147,14 @@ impl<P: Protocol> Play<P> {
 }
 
 impl<P: Protocol> Rig<P> {
-    /// The client sends its request number `place` to the leader.
+    /// Sends the client's request number `index` to the leader.
     pub fn ask(&mut self, place: usize, op: Op) {
         let leads = self.ids().filter(|node| self.is_up(*node) && self.inspect(*node).leads);
         let leader = leads.max_by_key(|node| self.inspect(*node).epoch);
         self.request_as(leader.unwrap_or(NodeId(0)), asked(place), op);
     }
 
-    /// The answers to the client's request number `place`, without redirects.
+    /// Returns the replies to the client's request number `index`, excluding redirects.
     fn outcomes(&self, place: usize) -> Vec<Outcome> {
         let mine = self.replies().iter().filter(|(_, id, _)| *id == asked(place));
         mine.map(|(_, _, outcome)| *outcome).filter(|one| !matches!(one, Outcome::Redirect(_))).collect()

@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! Tendermint's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::Certified;
 use super::{PRECOMMIT, PREVOTE, SPEC, Set, Tendermint};

@@ -1,4 +1,4 @@
-//! Passes on requests, votes and blocks, so that what one honest validator has seen, all will.
+//! Gossips requests, votes and blocks, so that everything one honest validator sees eventually reaches all validators.
 
 use super::messages::{Blocks, Gossip, Request};
 use super::{Tendermint, Timer, Turn, Why};
@@ -6,7 +6,8 @@ use crate::byzantine::{Heard, entries_after};
 use crate::model::{Command, NodeId};
 
 impl Tendermint {
-    /// Passes on a client's request, also a repeated one: its client needs the answers of several validators.
+    /// Forwards a client request to all validators, even if it is a retry, because the client needs replies from
+    /// several of them.
     pub(super) fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
         let heard = self.service.hear(command, turn);
         turn.because(if heard == Heard::Done { Why::AnswerAgain {} } else { Why::PassRequest {} });
@@ -26,7 +27,7 @@ impl Tendermint {
         turn.set_timer(Timer::Gossip, turn.config.set.gossip);
     }
 
-    /// Tells a validator that is ahead the own height, once.
+    /// Requests missing blocks from a validator that is ahead by sending it our height, at most once per height.
     pub(super) fn ask(&mut self, turn: &mut Turn<'_>, ahead: NodeId) {
         if !std::mem::replace(&mut self.has_asked, true) {
             turn.send(ahead, self.news());

@@ -1,11 +1,11 @@
-//! The conditions on a single validator that hold after every step, whatever the others send.
+//! Single-validator invariants. They hold after every step, regardless of received messages.
 
 use super::spec::PROPOSAL;
 use super::{Flaws, PRECOMMIT, PREVOTE, Step, Tendermint};
 use crate::model::{Index, Lock, NodeId, SignedVote};
 
 impl Tendermint {
-    /// Panics if a condition does not hold, which is a bug in this module.
+    /// Panics if an invariant is violated, which indicates a bug in this module.
     pub(super) fn invariants(&self, me: NodeId, flaws: Flaws) {
         let height = self.height();
         assert!(self.disk.signed.iter().all(|vote| vote.slot <= height), "has signed for a later height");
@@ -24,13 +24,13 @@ impl Tendermint {
             let proposers = self.book.signers(height, |vote| vote.joins(&proposal));
             assert!(!proposers.is_empty(), "is locked on a block whose proposal it lacks");
         }
-        // That flaw begins the height again after a restart, whatever is on disk.
+        // With `forgets-vote`, a restarted validator begins the height again and ignores the votes on its disk.
         if !flaws.forgets_vote {
             self.keeps_its_word(me, flaws);
         }
     }
 
-    /// The conditions on what it has signed at its height.
+    /// Asserts the invariants for the votes that the validator has signed at its current height.
     fn keeps_its_word(&self, me: NodeId, flaws: Flaws) {
         let signed: Vec<&SignedVote> =
             self.disk.signed.iter().filter(|vote| vote.slot == self.height()).collect();

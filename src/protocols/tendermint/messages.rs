@@ -41,7 +41,7 @@ variants! {
     }
 }
 
-/// The messages that a liar cannot change.
+/// The messages that a Byzantine node cannot alter.
 pub(super) const PASSED_ON: &[&str] = &["Request", "Gossip", "Blocks"];
 
 const fn is_in(vote: &SignedVote, phase: usize) -> bool {
@@ -76,7 +76,7 @@ impl model::Message for Message {
     }
 
     fn promises(&self) -> bool {
-        // All others may have a vote of the sender in them.
+        // All other messages may contain one of the sender's votes.
         !matches!(self, Self::Request(_))
     }
 
@@ -93,7 +93,7 @@ impl model::Message for Message {
         let Self::Signed(Signed { vote }) = self else { return false };
         let is_changed = vote.forge(how);
         if is_changed && how == Forgery::Value {
-            // A vote for a block says what one for nil does not.
+            // Unlike a nil vote, a vote for a block makes a claim about the signer's lock.
             vote.lock = if is_in(vote, PRECOMMIT) { Lock::Taken } else { Lock::NoneAfter(None) };
         }
         is_changed

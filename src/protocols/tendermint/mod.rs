@@ -87,44 +87,44 @@ use why::Why;
 
 type Turn<'a> = model::Turn<'a, Tendermint>;
 
-/// Everything fixed for a run.
+/// A validator's static configuration: stakes, quorum thresholds, proposer order, settings and enabled flaws.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
-    /// The stake that a quorum of prevotes needs, and one of precommits.
+    /// The stake required for a prevote quorum and for a precommit quorum.
     needed: [Weight; 2],
     rotation: Rotation,
     set: Set,
     flaws: Flaws,
 }
 
-/// A validator.
+/// A Tendermint validator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Tendermint {
     disk: Durable,
     service: Service,
-    /// The proposals and votes for its height, and for later ones.
+    /// The proposals and votes for the current and later heights.
     book: Book,
     round: u32,
     step: Step,
     is_proposer: bool,
-    /// Its last precommit for a block at this height.
+    /// The validator's latest non-nil precommit at the current height.
     lock: Option<SignedVote>,
-    /// Whether the time-outs of the two votes have begun in this round.
+    /// Whether the prevote and precommit timers have been started in this round.
     is_timing: [bool; 2],
-    /// Whether it has asked a validator that is ahead for blocks, at this height.
+    /// Whether the validator has already requested missing blocks at this height.
     has_asked: bool,
-    /// The last votes that it has taken for a quorum.
+    /// The votes that the validator most recently treated as a quorum.
     certificate: Option<Tally>,
-    /// With a flaw: the votes that it has counted a second time, and their stake.
+    /// The votes counted a second time, with their stake. Empty unless the `counts-twice` flaw is enabled.
     doubles: Vec<(SignedVote, Weight)>,
     is_twin: bool,
 }
 
-/// What a validator waits for.
+/// A validator's current step within a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Step {
-    /// Waiting for a reason to start the height.
+    /// Has not started round 0 of this height, and is waiting for a request, a vote or the empty-block timeout.
     Idle,
     /// Waiting for the proposal.
     Propose,
@@ -244,7 +244,7 @@ impl Protocol for Tendermint {
 }
 
 impl Tendermint {
-    /// The height that it is deciding.
+    /// Returns the height that the validator is currently deciding.
     fn height(&self) -> Index {
         self.disk.log.last_index() + 1
     }
@@ -253,7 +253,7 @@ impl Tendermint {
         config.rotation.proposer(self.disk.log.last_index().0 as usize + round as usize)
     }
 
-    /// Takes up the round, the step and the lock that the votes on its disk imply.
+    /// Restores the round, step and lock from the votes on disk.
     fn resume(&mut self, turn: &mut Turn<'_>) {
         let height = self.height();
         let Some(last) = self.disk.signed.last().copied().filter(|last| last.slot == height) else {
@@ -271,7 +271,7 @@ impl Tendermint {
             PRECOMMIT => Step::Precommit,
             _ => Step::Propose,
         };
-        // If it has a quorum by itself, no message will come that makes it go on.
+        // A validator that forms a quorum by itself needs a timer to continue, because no message may arrive.
         turn.set_timer(Timer::Idle, model::Span::ms(1));
     }
 }

@@ -1,4 +1,4 @@
-//! The picture of Tendermint: a ring of validators, each with the end of its chain, beside the stakes behind each vote.
+//! The diagram layout for Tendermint: a ring of validators with their latest blocks, next to the stake tallies.
 
 use super::{PRECOMMIT, PREVOTE, Tendermint};
 use crate::byzantine::{chip, last_chips};
@@ -11,7 +11,7 @@ pub(super) fn layout() -> Layout {
         .quorum(PRECOMMIT, text!("precommits for {value}"))
 }
 
-/// The last two blocks; the one that the validator is locked on counts among them.
+/// Adds the validator's last two blocks to its card, counting its locked block if it has one.
 pub(super) fn card(node: &Tendermint, card: &mut Card) {
     let locked = node.lock.and_then(|lock| Some(chip(lock.slot, lock.command?).pending()));
     card.row(Text::same(""), last_chips(&node.disk.log, if locked.is_some() { 1 } else { 2 }).chain(locked));

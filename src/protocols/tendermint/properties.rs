@@ -1,13 +1,13 @@
-//! The property that only this protocol has. [`crate::check`] has those that it shares with others.
+//! The property specific to this protocol. Shared properties are in [`crate::check`].
 
 use crate::check::Property;
 use crate::model::{Arg, Inspection, NodeSet, PropertyWord, SignedVote, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The votes on which a validator precommits or commits are a quorum, if each signer counts once.
+/// Checks that a validator precommits or commits only with votes from a quorum of distinct signers.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Certified {
-    /// The last certificate of each validator that was examined. The stakes may have changed since.
+    /// The last certificate checked for each validator. It is not checked again, because the stakes may have changed.
     last: Vec<Option<(SignedVote, NodeSet)>>,
 }
 

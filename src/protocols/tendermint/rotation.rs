@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 #[derive(Clone, Debug)]
 pub(super) struct Rotation {
     stakes: Box<[u8]>,
-    /// The turns until all priorities are 0 again. They are worked out when a run first needs them.
+    /// One full cycle of proposers, after which all priorities are 0 again. Computed lazily.
     period: OnceLock<Vec<NodeId>>,
 }
 
@@ -17,7 +17,8 @@ impl Rotation {
         Self { stakes: stakes.into(), period: OnceLock::new() }
     }
 
-    /// The proposer after this many turns. Each height takes a turn, and so does each further round.
+    /// Returns the proposer at position `turns` in the rotation, which is the number of committed blocks plus the
+    /// round number.
     pub(super) fn proposer(&self, turns: usize) -> NodeId {
         let period = self.period.get_or_init(|| {
             let (total, mut priorities) = (self.total().max(1), vec![0; self.stakes.len()]);
@@ -26,7 +27,8 @@ impl Rotation {
         period[turns % period.len()]
     }
 
-    /// Every priority grows by its stake. The highest one, or the first of these, proposes and falls by the total.
+    /// Adds each validator's stake to its priority and returns the validator with the highest priority, preferring
+    /// the first in a tie. That validator's priority is reduced by the total stake.
     pub(super) fn turn(&self, priorities: &mut [i32]) -> NodeId {
         priorities.iter_mut().zip(&self.stakes).for_each(|(priority, stake)| *priority += i32::from(*stake));
         let highest = (0..priorities.len()).min_by_key(|node| Reverse(priorities[*node])).unwrap_or(0);

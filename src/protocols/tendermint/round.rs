@@ -7,7 +7,7 @@ use super::{Config, PRECOMMIT, PREVOTE, Step, Tendermint, Timer, Turn, Why};
 use crate::byzantine::{Tally, more_than_a_third};
 use crate::model::{Command, Entry, Lock, NodeId, Phase, SignedVote, Span, Term, Value, Weight};
 
-/// The most heights by which a vote may be ahead, and still be kept.
+/// The maximum number of heights by which a vote can be ahead and still be stored.
 const AHEAD_MAX: u32 = 64;
 
 impl Tendermint {
@@ -41,7 +41,7 @@ impl Tendermint {
         self.advance(turn);
     }
 
-    /// A timer may also be made to run out by hand, so each time-out checks the condition under which it was set.
+    /// Handles a timeout. Each case rechecks its precondition, because a user can fire any timer manually.
     pub(super) fn on_timer(&mut self, turn: &mut Turn<'_>, timer: Timer) {
         let round = self.round;
         match (timer, self.step) {
@@ -66,7 +66,7 @@ impl Tendermint {
         self.advance(turn);
     }
 
-    /// Follows the rules until none applies.
+    /// Applies the algorithm's rules until none is enabled, and then starts any vote timers that are due.
     pub(super) fn advance(&mut self, turn: &mut Turn<'_>) {
         while self.try_commit(turn) || self.try_skip(turn) || self.try_step(turn) {}
         let (height, round, config) = (self.height(), self.round, turn.config);
@@ -82,7 +82,8 @@ impl Tendermint {
         }
     }
 
-    /// Lines 49 to 54.
+    /// Commits a proposed block that has a quorum of precommits (Algorithm 1, lines 49 to 54). Returns whether it
+    /// committed.
     fn try_commit(&mut self, turn: &mut Turn<'_>) -> bool {
         let is_ready = |(vote, _): &Tally| vote.command.is_some() && self.is_proposed(turn.config, vote);
         let Some(tally) = self.quorums(turn.config, PRECOMMIT).find(is_ready) else { return false };
@@ -98,7 +99,8 @@ impl Tendermint {
         true
     }
 
-    /// Lines 55 and 56.
+    /// Skips to a later round that more than a third of the stake has reached (Algorithm 1, lines 55 and 56).
+    /// Returns whether it skipped.
     fn try_skip(&mut self, turn: &mut Turn<'_>) -> bool {
         let (height, rule) = (self.height(), &turn.config.rule);
         let later = self
@@ -118,7 +120,8 @@ impl Tendermint {
         true
     }
 
-    /// Takes the next step of the round, if its condition holds.
+    /// Moves to the round's next Tendermint step (propose, prevote or precommit) if its condition holds. Returns
+    /// whether the step changed.
     fn try_step(&mut self, turn: &mut Turn<'_>) -> bool {
         let before = self.step;
         match self.step {
@@ -131,7 +134,7 @@ impl Tendermint {
         self.step != before
     }
 
-    /// Lines 22 to 33.
+    /// Prevotes once the round's proposal has arrived (Algorithm 1, lines 22 to 33).
     fn try_prevote(&mut self, turn: &mut Turn<'_>) {
         let (height, round, config) = (self.height(), self.round, turn.config);
         let proposer = self.proposer(config, round);
@@ -166,7 +169,7 @@ impl Tendermint {
         }
     }
 
-    /// Lines 36 to 41, and 44 to 46.
+    /// Precommits once a block or nil has a quorum of prevotes (Algorithm 1, lines 36 to 41 and 44 to 46).
     fn try_precommit(&mut self, turn: &mut Turn<'_>) {
         let (round, config) = (self.round, turn.config);
         let is_ready = |(vote, _): &Tally| {
@@ -182,7 +185,7 @@ impl Tendermint {
         self.precommit(turn, tally.0.command);
     }
 
-    /// Lines 11 to 21.
+    /// Starts a round, and proposes a block if this validator is the proposer (Algorithm 1, lines 11 to 21).
     fn start_round(&mut self, turn: &mut Turn<'_>, round: u32) {
         self.enter(turn, round);
         let (height, config) = (self.height(), turn.config);
@@ -194,7 +197,7 @@ impl Tendermint {
             });
         }
         let valid = self.valid(config, round).filter(|_| !config.flaws.ignores_lock);
-        // A twin leaves the request to its node, so that the two propose different blocks; but not twice in a row.
+        // A twin proposes an empty block to conflict with the original node's proposal, but not twice in a row.
         let empty = Command::empty_block(Value::of_proposer(turn.me, self.is_twin));
         let follows_own = || self.disk.log.get(height.before()).is_some_and(|entry| entry.command == empty);
         let request = self.service.waiting.front().copied().filter(|_| !self.is_twin || follows_own());
@@ -263,19 +266,21 @@ impl Tendermint {
             .for_each(|timer| turn.cancel_timer(timer));
     }
 
-    /// A time-out grows with the round, so that it comes to exceed any delay.
+    /// Returns the timeout for the current round. It grows with each round, so that it eventually exceeds any
+    /// network delay.
     fn timeout(&self, config: &Config, first: Span) -> Span {
         Span(first.0 + u64::from(self.round) * config.set.growth.0)
     }
 
-    /// The latest vote for a block that had a quorum of prevotes before a round. A lock stands for one.
+    /// Returns the vote for the latest block that had a prevote quorum before round `before` (the paper's
+    /// validValue). A lock counts as such a quorum.
     pub(super) fn valid(&self, config: &Config, before: u32) -> Option<SignedVote> {
         let blocks =
             self.quorums(config, PREVOTE).map(|(vote, _)| vote).filter(|vote| vote.command.is_some());
         blocks.chain(self.lock).filter(|vote| vote.round < before).max_by_key(|vote| vote.round)
     }
 
-    /// The quorums of a phase at its height, in the order of the rounds.
+    /// Returns the votes in `phase` that have a quorum at the current height, ordered by round.
     fn quorums(&self, config: &Config, phase: Phase) -> impl Iterator<Item = Tally> {
         let tallies = self.book.tallies(self.height(), phase);
         tallies.filter(move |tally| self.stake(config, tally) >= config.needed[phase])
@@ -286,7 +291,7 @@ impl Tendermint {
         doubles.chain([config.rule.weight(*signers)]).sum()
     }
 
-    /// Whether it holds the proposal that a vote is for, from the proposer of that round.
+    /// Returns whether the validator has received the proposal that `vote` refers to from that round's proposer.
     fn is_proposed(&self, config: &Config, vote: &SignedVote) -> bool {
         let proposal = SignedVote::new(vote.slot, vote.round, PROPOSAL, vote.command);
         self.book.signers(vote.slot, |own| own.joins(&proposal)).contains(self.proposer(config, vote.round))

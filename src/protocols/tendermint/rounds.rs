@@ -1,4 +1,5 @@
-//! The rounds of Tendermint, and the words for them in a sequence diagram.
+//! Describes Tendermint's propose, prevote and precommit exchanges, so that sequence diagrams can group and label
+//! their messages.
 
 use super::{PRECOMMIT, PREVOTE};
 use crate::model::rounds::{Ending, Needs, RoundKind, RoundTable};

@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers, settings and flaws, and their names.
+//! The static description of the protocol: its phases, roles, timers, settings and flaws, with their display names.
 
 use super::messages::PASSED_ON;
 use super::{Message, Why};
 use crate::model::declare::{flaws, phases, roles, settings, span, timers};
 use crate::model::{ArgKind, Byzantine, Epoch, MeetRule, Source, Span, Spec};
 
-/// The fixed properties of Tendermint.
+/// The static description of Tendermint.
 pub(super) const SPEC: Spec = Spec {
     id: "tendermint",
     name: text!("name", "Tendermint"),
@@ -50,7 +50,7 @@ phases! {
     pub(super) PRECOMMIT = "precommit" "precommit";
 }
 
-/// The number that a proposal has in place of a phase.
+/// The pseudo-phase number that marks a signed message as a proposal rather than a vote.
 pub(super) const PROPOSAL: u8 = PHASES.len() as u8;
 
 roles! {

@@ -1,4 +1,4 @@
-//! The disk of a validator.
+//! A validator's durable state.
 
 use crate::byzantine::Tally;
 use crate::model::{self, Entry, Log, SignedVote};
@@ -9,9 +9,9 @@ use std::sync::Arc;
 pub struct Durable {
     /// The committed blocks.
     pub(super) log: Log,
-    /// All that it has signed at the last height at which it signed anything, in order.
+    /// The votes and proposals that the validator signed at its most recent signing height, in order.
     pub(super) signed: Vec<SignedVote>,
-    /// The votes for that height that it held at its last signature.
+    /// The votes that the validator had received for its then-current height when it last signed a vote or proposal.
     pub(super) seen: Arc<[Tally]>,
 }
 

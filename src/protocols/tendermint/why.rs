@@ -1,4 +1,4 @@
-//! Why a node acts: every rule, and where the paper has it.
+//! The protocol rules that a validator reports to explain its actions. Each rule cites its source.
 
 use crate::model::declare::reasons;
 use crate::model::{Index, NodeId, Weight};

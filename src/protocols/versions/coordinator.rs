@@ -1,4 +1,4 @@
-//! The coordinator: makes sure that a client's request reaches enough keepers.
+//! The coordinator role, which sends a client's request to the key's replicas and waits for a quorum.
 
 use super::replica::Replica;
 use super::{Get, Got, Inquire, Message, Named, Purpose, Put, READ, Stored, Timer, Turn, WRITE, Why, shelf};
@@ -9,29 +9,28 @@ use crate::model::{
 use crate::quorum::{Keepers, Standing, Tally};
 use std::collections::BTreeMap;
 
-/// After this number of tries the coordinator drops a request: its client has asked another node long ago.
+/// The number of retries after which the coordinator drops a request. By then, the client has tried another node.
 const TRIES_MAX: u8 = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Coordinator {
     jobs: Vec<Job>,
-    /// The writes of each client that were answered here: the last one, and a bit for each of those before
-    /// it.
+    /// The writes acknowledged to each client, as the highest sequence number and a bitmap of the 64 numbers before it.
     done: BTreeMap<ClientId, (u32, u64)>,
 }
 
-/// A request under way.
+/// A client request that this node is coordinating.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Job {
     request: RequestId,
     key: Key,
     work: Work,
-    /// The keepers that have answered, themselves or through a stand-in.
+    /// The replicas that have replied, directly or through a fallback node.
     tally: Tally,
-    /// The stand-ins, each with its keeper.
+    /// The fallback nodes in use, each paired with the replica that it replaces.
     stand_ins: Vec<(NodeId, NodeId)>,
-    /// Whether the timer was already running when the request began: then the time until it runs out is too
-    /// short for the keepers to answer.
+    /// Whether the shared retry timer was already running when the request began. If so, its next expiry is too
+    /// early to count as a timeout.
     young: bool,
     tries: u8,
     answered: bool,
@@ -43,9 +42,9 @@ enum Work {
     Read {
         /// All versions that were found, merged.
         found: Vec<Version>,
-        /// The versions of each keeper.
+        /// The IDs of the versions that each replica returned, used for read repair.
         had: Vec<(NodeId, Vec<Ballot>)>,
-        /// The names that keepers have sent ahead of their versions.
+        /// The version IDs that replicas reported before sending the versions themselves.
         named: BTreeMap<NodeId, Vec<Ballot>>,
     },
 }
@@ -58,15 +57,15 @@ impl Job {
         }
     }
 
-    /// The keepers that have not answered, in the order of the list.
+    /// Returns the replicas that have not replied, in preference-list order.
     fn missing(&self, turn: &Turn<'_>) -> Vec<NodeId> {
         let silent =
             turn.config.of(self.key).keepers.iter().filter(|keeper| !self.tally.yes().contains(**keeper));
         silent.copied().collect()
     }
 
-    /// Sends the request again to all keepers that have not answered, and to a new stand-in for each if that
-    /// is allowed.
+    /// Resends the request to each replica that has not replied, and to a new fallback node for each if fallbacks
+    /// are allowed.
     fn send_again(&mut self, turn: &mut Turn<'_>, stand_ins: bool) {
         for owner in self.missing(turn) {
             turn.send(owner, self.message(owner));
@@ -76,7 +75,7 @@ impl Job {
                 .others
                 .iter()
                 .find(|other| stand_ins && !self.stand_ins.iter().any(|(taken, _)| taken == *other));
-            // A stand-in for a copy without votes would bring the request no nearer to its quorum.
+            // A fallback for a non-voting replica would not help to reach a quorum.
             let counts = turn.config.set.weak == 0 || turn.config.of(self.key).rule.voters().contains(owner);
             if let Some(other) = free.copied().filter(|_| counts) {
                 turn.because(Why::AskStandIn { stand_in: other, owner, key: self.key });
@@ -105,7 +104,8 @@ impl Coordinator {
         Some(Gathering { phase: phase as u8, epoch, yes: job.tally.yes(), no: NodeSet::EMPTY })
     }
 
-    /// Whether a message answers the first request that waits. `None` for names, which count only if they suffice.
+    /// Returns whether `message` is a new reply to the oldest pending request. Returns `None` for a list of version
+    /// IDs, which counts only if those versions are available.
     pub(super) fn awaits(&self, message: &Message) -> Option<bool> {
         let job = self.jobs.iter().find(|job| !job.answered)?;
         let is_new = |key: Key, owner| key == job.key && !job.tally.yes().contains(owner);
@@ -198,7 +198,7 @@ impl Coordinator {
         self.begin(turn, request, key, Work::Write(version));
     }
 
-    /// Whether a write was answered here. Old writes may be forgotten.
+    /// Returns whether this node has acknowledged the write. Old writes may be forgotten.
     fn is_done(&self, request: RequestId) -> bool {
         let Some((last, before)) = self.done.get(&request.client) else { return false };
         match last.checked_sub(request.seq) {
@@ -213,7 +213,7 @@ impl Coordinator {
         match request.seq.checked_sub(*last) {
             Some(0) => {}
             Some(ahead) => {
-                // The last write moves to the bits for earlier writes. Before the first write there was none.
+                // Shift the previous highest sequence number, if any, into the bitmap.
                 let bit = u64::from(*last > 0);
                 *before = before.checked_shl(ahead).unwrap_or(0) | bit.checked_shl(ahead - 1).unwrap_or(0);
                 *last = request.seq;
@@ -319,7 +319,7 @@ impl Coordinator {
         self.maybe_answer_by_names(turn, place);
     }
 
-    /// Answers a read if the versions of a quorum are there, whichever copies have sent them.
+    /// Replies to a read once all versions reported by a quorum have arrived from any replica.
     fn maybe_answer_by_names(&mut self, turn: &mut Turn<'_>, place: usize) {
         let Job { key, work, tally, answered, .. } = &self.jobs[place];
         if let (Work::Read { found, named, .. }, false) = (work, answered)
@@ -368,7 +368,7 @@ impl Coordinator {
         turn.reply_with(request, outcome, seen_in(&found));
     }
 
-    /// Ends a request once all keepers have answered. Keepers that were behind get the missing versions.
+    /// Finishes a request once all replicas have replied, and repairs the replicas that were out of date.
     fn close_if_all_answered(&mut self, turn: &mut Turn<'_>, place: usize) {
         let job = &self.jobs[place];
         if job.answered && job.missing(turn).is_empty() {
@@ -409,8 +409,7 @@ impl Coordinator {
             }
             job.tries += 1;
             if job.answered {
-                // A keeper that has not answered a write gets it through a stand-in, which repeats it until
-                // the keeper answers.
+                // If a replica has not acknowledged a write, a fallback node stores it and keeps trying to hand it off.
                 turn.because(Why::LeaveOut { key, keeper: first });
                 if matches!(job.work, Work::Write(_)) {
                     job.send_again(turn, turn.config.set.sloppy && job.stand_ins.is_empty());
@@ -430,13 +429,13 @@ impl Coordinator {
     }
 }
 
-/// Whether votes decide a phase, and no keeper of the key has any.
+/// Returns whether the phase uses weighted voting and all replicas of the key have zero weight.
 fn nobody_counts(turn: &Turn<'_>, key: Key, phase: Phase) -> bool {
     let rule = &turn.config.of(key).rule;
     rule.other(phase).is_none() && rule.total() == Weight(0)
 }
 
-/// The context of a client that has seen the given versions.
+/// Returns the causal context of a client that has seen the given versions.
 fn seen_in<'a>(versions: impl IntoIterator<Item = &'a Version>) -> Context {
     let mut context = Context::default();
     for version in versions {
@@ -445,7 +444,8 @@ fn seen_in<'a>(versions: impl IntoIterator<Item = &'a Version>) -> Context {
     context
 }
 
-/// A different slot for each write: by key, then by the numbers of the events at all nodes.
+/// Encodes a write's key and version ID as a unique index, under which the acknowledged write is reported to the
+/// property checks.
 fn slot(turn: &Turn<'_>, key: Key, event: Ballot) -> Index {
     Index(key.pack() << 24 | event.slot(turn.config.nodes).0 & 0xff_ffff)
 }

@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for the version-vector store: its guarantees, its checked properties and the scenarios that
+//! demonstrate them.
 
 use super::properties::{
     AGREE_AGAIN, AgreeAgain, Converges, Kept, STANDS_IN, VectorsGrow, WRITE_OVERRULED, WRITES_CONFLICT,
@@ -63,7 +64,6 @@ impl Listed for VersionStore {
                 ),
             ],
         },
-        // The phases: read, write.
         properties: || vec![Box::new(Kept::new()), Box::new(VectorsGrow::new())],
         goals: |setup| {
             let set = Set::of(setup.settings);
@@ -73,7 +73,7 @@ impl Listed for VersionStore {
             Goals {
                 eventually: vec![
                     (Box::new(Answers::new(GROUND).by_keepers(ring.clone())), Span(4 * retry)),
-                    // Each keeper compares its versions with each other keeper in turn.
+                    // Each replica compares its versions with every other replica in turn.
                     (
                         Box::new(Converges::new(ring.clone())),
                         Span(3 * setup.rule.nodes() as u64 * compare + retry),
@@ -138,7 +138,7 @@ fn foretold(ring: &Ring) -> Option<Milli> {
     Some(Milli((chance * 1e3).round() as i32))
 }
 
-/// How current the reads of a run were, and what happened to its writes.
+/// Computes a run's metrics for read staleness, convergence time, siblings and lost writes.
 fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let (operations, now) = (run.history().operations(), run.moment().0);
     let reads = Staleness::of(operations, now);
@@ -154,7 +154,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let answered = operations.iter().filter_map(|operation| operation.returned);
     let siblings =
         answered.filter(|(at, _, outcome)| *at <= now && matches!(outcome, Outcome::Siblings { .. }));
-    // The time from the end of the last fault until the keepers agree again, if the run has come that far.
+    // The time from the end of the last fault until the replicas converge, if they have.
     let healed = run.standings().into_iter().find(|standing| standing.word.id == AGREE_AGAIN.id);
     let healed = healed.and_then(|standing| match standing.fate {
         Fate::True { at, .. } if at <= now => Some(Arg::Wide((at - run.plan().calm_from(at)).0 / 1_000)),

@@ -1,4 +1,4 @@
-//! Anti-entropy: two keepers compare their versions, and send each other the differences.
+//! Anti-entropy, in which two replicas compare their versions and exchange the differences.
 
 use super::{Digest, Purpose, Put, Timer, Turn, Why, shelf};
 use crate::model::{Key, NodeId, Version};
@@ -18,7 +18,7 @@ impl Gossip {
         Self { next: 1 }
     }
 
-    /// The keys of which the peer is a keeper, too.
+    /// Returns a checksum for each stored key that `peer` also replicates.
     fn shared(turn: &Turn<'_>, copies: &[Version], peer: NodeId) -> Vec<(Key, u32)> {
         let keys: BTreeSet<Key> = copies.iter().map(|version| version.key).collect();
         let keys = keys.into_iter().filter(|key| turn.config.of(*key).keepers.contains(&peer));
@@ -43,7 +43,7 @@ impl Gossip {
         let Digest { ref sums, answer } = *digest;
         let theirs = |key: Key| sums.iter().find(|(known, _)| *known == key).map_or(0, |(_, sum)| *sum);
         let mine = Self::shared(turn, copies, from);
-        // An answer names only keys that differ.
+        // A reply lists only the keys that differ.
         let own = mine.iter().map(|(key, _)| *key).filter(|_| !answer);
         let keys: BTreeSet<Key> = sums.iter().map(|(key, _)| *key).chain(own).collect();
         let differ: Vec<(Key, u32)> = keys

@@ -8,7 +8,7 @@ use crate::model::{self, Ballot, Fact, Forge, Forgery, Key, NodeId, RequestId, V
 pub enum Purpose {
     /// A client writes the version.
     Write,
-    /// The sender held the version for the receiver.
+    /// The sender stored the version as a hint for the receiver (hinted handoff).
     HandOff,
     /// A read found that the receiver is out of date.
     Repair,
@@ -113,7 +113,7 @@ messages! {
     }
 }
 
-/// The latest of the given versions.
+/// Returns the highest ID among the given versions.
 fn newest(versions: &[Version]) -> Ballot {
     versions.iter().map(|version| version.event).max().unwrap_or(Ballot::ZERO)
 }
@@ -131,7 +131,7 @@ impl model::Message for Message {
         match self {
             // A reader relies on this answer.
             Self::Got(_) | Self::Named(_) | Self::Stored(_) => true,
-            // Each event names only one version, also after the node has crashed.
+            // A version ID must never be reused, even after a crash.
             Self::Put(Put { purpose, .. }) => *purpose == Purpose::Write,
             Self::Get(_) | Self::Inquire(_) | Self::Digest(_) => false,
         }

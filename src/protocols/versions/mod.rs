@@ -133,9 +133,9 @@ type Turn<'a> = model::Turn<'a, VersionStore>;
 pub struct Durable {
     /// The number of writes of each key that the node has accepted.
     pub issued: BTreeMap<Key, u32>,
-    /// The versions of which the node is a keeper, by key and event.
+    /// The versions that the node stores as a replica, sorted by key and version ID.
     pub copies: Vec<Version>,
-    /// The versions that the node holds for others.
+    /// The hinted versions that the node stores for other replicas, each with its intended replica.
     pub held: Vec<(NodeId, Version)>,
     /// The number of versions that were dropped for one with a later timestamp.
     pub overruled: u32,
@@ -144,26 +144,26 @@ pub struct Durable {
 /// One write to the disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// The node accepts its n-th write of a key.
+    /// Stores the number of writes to a key that this node has coordinated, from which it derives version IDs.
     Issued(Key, u32),
     /// The node stores a version, either as a sibling of the existing versions or as their replacement.
     Keep {
-        /// The version.
+        /// The version to store.
         version: Version,
-        /// Whether the later timestamp wins.
+        /// Whether conflicts are resolved by last-writer-wins.
         by_clock: bool,
-        /// Whether a version is dropped for this reason.
+        /// Whether last-writer-wins discards a concurrent version in this write.
         overruled: bool,
     },
-    /// The node keeps a version in place of all others of its key.
+    /// The node replaces all versions of a key with this version.
     Replace(Version),
-    /// The node holds a version for another node.
+    /// The node stores a version as a hint for another replica.
     Hold(NodeId, Version),
-    /// A hinted version has been handed off to its owner.
+    /// Removes a hint after its handoff. The fields are the intended replica, the key and the version ID.
     HandedOver(NodeId, Key, Ballot),
 }
 
-/// Everything fixed for a run.
+/// A node's static configuration: the replica placement ring, settings and enabled flaws.
 #[derive(Clone, Debug)]
 pub struct Config {
     ring: Ring,
@@ -178,13 +178,13 @@ impl Config {
         self.set.conflicts == Conflicts::LastWriterWins
     }
 
-    /// The keepers of a key.
+    /// Returns the replicas of a key.
     fn of(&self, key: Key) -> &Keepers {
         self.ring.of(key)
     }
 }
 
-/// A node: keeper of some keys, and coordinator of its clients' requests.
+/// A Dynamo-style node, which replicates some keys and coordinates its clients' requests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct VersionStore {
     replica: Replica,
@@ -192,13 +192,13 @@ pub struct VersionStore {
     gossip: Gossip,
 }
 
-/// The keepers of all keys, by the protocol's own settings. Edited weights move no copy: they only determine
-/// how much a keeper counts.
+/// Builds the ring that assigns replicas to keys. Editing weights during a run changes only each replica's votes
+/// and moves no data.
 #[must_use]
 pub fn ring(setup: &Setup<'_>) -> Ring {
     let (Set { copies, weak, .. }, dealt) = (Set::of(setup.settings), setup.dealt());
     let without_votes = NodeId::all(dealt.len()).filter(|node| dealt[node.index()] == 0);
-    // A node that a written rule names keeps a copy, whatever its weight.
+    // A node named in a custom quorum rule is a replica regardless of its weight.
     let named = setup.rule.others().iter().flatten().flat_map(|rule| rule.nodes().iter());
     Ring::new(setup.rule, dealt, copies)
         .and(setup.rule, without_votes.take(weak as usize).chain(named).collect())

@@ -1,5 +1,5 @@
-//! The picture of the version-vector store: the replicas of the first key with its versions, and the nodes that stand
-//! in for them with their hints.
+//! The diagram layout for the version-vector store: the first key's replicas with their versions, and the fallback
+//! nodes with their hints.
 
 use super::{Config, READ, VersionStore, WRITE};
 use crate::model::picture::{Body, Card, Chip, Group, Label, Layout, Places};

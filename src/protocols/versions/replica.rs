@@ -1,4 +1,4 @@
-//! The keeper: its own versions, and those that it holds for others.
+//! The replica role, which stores its own versions and hints for other replicas.
 
 use super::shelf::{self, Standing};
 use super::{Durable, Get, Got, Inquire, Named, Purpose, Put, Stored, Timer, Turn, Why, Write};
@@ -7,9 +7,9 @@ use crate::model::{Ballot, Key, NodeId, RequestId, Version};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Replica {
     pub(super) disk: Durable,
-    /// The version that arrived last.
+    /// The ID of the most recently stored version.
     pub(super) newest: Ballot,
-    /// Whether the node has siblings.
+    /// Whether the node stores concurrent versions of any key.
     pub(super) split: bool,
 }
 
@@ -33,7 +33,7 @@ impl Replica {
         self.split = self.disk.copies.windows(2).any(|pair| pair[0].key == pair[1].key);
     }
 
-    /// The next event of this node for a key. It is on disk before any other node hears of it.
+    /// Allocates this node's next version ID for `key`. The counter is persisted before any other node sees the ID.
     pub(super) fn issue(&mut self, turn: &mut Turn<'_>, key: Key) -> Ballot {
         let count = self.disk.issued.get(&key).map_or(1, |count| count + 1);
         if turn.config.flaws.forgets_count {

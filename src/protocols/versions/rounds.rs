@@ -1,4 +1,4 @@
-//! The rounds of the version store, and the words for them in a sequence diagram.
+//! Describes the version store's read and write rounds, so that sequence diagrams can group and label their messages.
 
 use super::{READ, WRITE};
 use crate::model::rounds::{Needs, RoundKind, RoundTable};

@@ -1,30 +1,31 @@
-//! A set of versions: those that a node keeps, or those that a reader has gathered. It is ordered by key, then by
-//! event.
+//! Operations on a set of versions, such as those stored by a node or collected by a read. The set is sorted by key
+//! and then by version ID.
 
 use crate::model::{Ballot, Fingerprint, Key, Version};
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
 
-/// The most siblings of a key with which a run goes on. Real stores have such a limit too: each write is compared
-/// with all siblings, and each read fetches them all.
+/// The maximum number of siblings per key before the run is stopped. Real stores have a similar limit, because each
+/// write is compared with all siblings and each read fetches them all.
 const SIBLINGS_MAX: usize = 256;
-/// The same for the events that a node's versions have seen out of order, which their vectors list one by one.
+/// The maximum number of out-of-order events in a node's version vectors before the run is stopped. The vectors
+/// store these events individually.
 const BEYOND_MAX: usize = 65_536;
 
-/// The relation of an arriving version to the present ones.
+/// How an incoming version relates to the stored versions of its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
-    /// The version is present.
+    /// The version is already stored.
     Known,
-    /// The version is present or replaced, and with last-writer-wins it adds to the vector.
+    /// The version is already stored or superseded, but with last-writer-wins it extends the stored version vector.
     Grown,
     /// A stored version supersedes this one.
     Old(Ballot),
-    /// The version is new, and covers this number of present ones.
+    /// The version is new and supersedes this many stored versions.
     New(u32),
-    /// The version is new, and neither covers the other: both stay.
+    /// The version is concurrent with the given stored version, so both are kept.
     Sibling(Ballot),
-    /// The version is new, neither covers the other, and the later timestamp wins.
+    /// The version is concurrent with the stored version, and the later timestamp wins.
     ByClock {
         /// The version that stays.
         winner: Ballot,
@@ -39,17 +40,16 @@ fn stamp(version: &Version) -> (u64, Ballot) {
     (version.at, version.event)
 }
 
-/// The places of the versions of one key.
+/// Returns the index range of the versions of `key`.
 fn places(shelf: &[Version], key: Key) -> Range<usize> {
     shelf.partition_point(|version| version.key < key)..shelf.partition_point(|version| version.key <= key)
 }
 
-/// The versions of one key.
 pub(super) fn of(shelf: &[Version], key: Key) -> std::slice::Iter<'_, Version> {
     shelf[places(shelf, key)].iter()
 }
 
-/// Whether the versions at a node are too many to go on with.
+/// Returns whether a node's versions exceed the size limits, in which case the run must stop.
 pub(super) fn is_overgrown<'a>(versions: impl IntoIterator<Item = &'a Version>) -> bool {
     let (mut siblings, mut beyond) = ([0; 256], 0);
     versions.into_iter().any(|version| {
@@ -60,7 +60,7 @@ pub(super) fn is_overgrown<'a>(versions: impl IntoIterator<Item = &'a Version>) 
     })
 }
 
-/// The relation of a version to a set.
+/// Determines how `version` relates to the stored versions.
 pub(super) fn standing(shelf: &[Version], version: &Version, by_clock: bool) -> Standing {
     if by_clock {
         return of(shelf, version.key).next().map_or(Standing::New(0), |other| by_stamp(other, version));
@@ -79,7 +79,7 @@ pub(super) fn standing(shelf: &[Version], version: &Version, by_clock: bool) -> 
     }
 }
 
-/// The relation of a version to the only present one, with last-writer-wins.
+/// Determines how `version` relates to the single stored version under last-writer-wins.
 fn by_stamp(other: &Version, version: &Version) -> Standing {
     let known = other.event == version.event || version.is_covered_by(other);
     if known && !other.clock().covers(&version.clock()) {
@@ -100,8 +100,7 @@ fn by_stamp(other: &Version, version: &Version) -> Standing {
 /// Adds a version to a set: versions that are covered by another are dropped. The result does not depend on
 /// the order in which versions arrive, or on how often.
 ///
-/// With last-writer-wins, the winner also takes over the vector of the loser, and stands for both from then
-/// on.
+/// With last-writer-wins, the winner also absorbs the loser's version vector, so that it supersedes the loser.
 pub(super) fn merge(shelf: &mut Vec<Version>, version: &Version, by_clock: bool) {
     let of_key = places(shelf, version.key);
     let present = &mut shelf[of_key.clone()];

@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, Source, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of the version-vector store.
+/// The static description of the version-vector store.
 pub const SPEC: Spec = Spec {
     id: "version-store",
     name: text!("name", "Version-vector store"),

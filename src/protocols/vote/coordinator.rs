@@ -1,17 +1,17 @@
-//! The coordinator: puts motions to the vote, one after another, and counts the votes.
+//! The coordinator role, which holds a vote on one motion (a proposed write) at a time and counts the votes.
 
 use super::{Answer, Ask, Config, DECIDE, Decision, Durable, Timer, Turn, Why, Write, answer};
 use crate::model::{Ballot, Command, Gathering, Milli, NodeId, RequestId, Weight};
 use crate::quorum::{Rule, Standing, Tally};
 use std::collections::{BTreeSet, VecDeque};
 
-/// A coordinator. After a crash it puts its open motion to the vote again.
+/// The coordinator's state. After a crash, it repeats the vote on its open motion.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Coordinator {
     motion: Option<Motion>,
     /// The requests that will become motions after the open one.
     queue: VecDeque<Command>,
-    /// The identifiers of these requests.
+    /// The IDs of the requests in `queue`.
     queued: BTreeSet<RequestId>,
 }
 
@@ -20,11 +20,11 @@ struct Motion {
     number: Ballot,
     command: Command,
     votes: Tally,
-    /// For a flaw: the weight that was counted more than once.
+    /// The weight that was counted more than once. Zero unless the `counts-twice` flaw is enabled.
     excess: Weight,
 }
 
-/// The state of a vote, by weight.
+/// The total weight of the yes and no votes on a motion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Count {
     pub(super) yes: Weight,
@@ -150,7 +150,7 @@ impl Coordinator {
         None
     }
 
-    /// The outcome of a motion is known here, and on disk. If it is the open motion, the next one follows.
+    /// Handles a persisted decision. If it concerns the open motion, replies to the client and opens the next motion.
     pub(super) fn close(&mut self, turn: &mut Turn<'_>, disk: &mut Durable, decision: &Decision) {
         if self.motion.as_ref().is_none_or(|open| open.number != decision.motion) {
             return;
@@ -176,7 +176,7 @@ impl Count {
     }
 }
 
-/// Asks all nodes, including those that have answered: a repeated vote is always the same.
+/// Requests votes from all nodes, including those that have already voted, because a node never changes its vote.
 fn ask(turn: &mut Turn<'_>, motion: Ballot, command: Command) {
     turn.set_timer(Timer::Retry, turn.config.set.retry);
     turn.tell(turn.config.all(), Ask { motion, command });

@@ -1,4 +1,5 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! The catalogue entry for the weighted vote: its guarantees, its checked properties and the scenarios that
+//! demonstrate them.
 
 use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};
 
@@ -27,7 +28,6 @@ impl Listed for Vote {
                  cannot safely hold a new vote."
             )],
         },
-        // The phase: decide.
         properties: || {
             vec![
                 Box::new(Backed::new(DECIDE)),

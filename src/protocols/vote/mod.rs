@@ -124,7 +124,8 @@ variants! {
     }
 }
 
-// A message is shown with a name, a label, a tone and its facts. `Yes` and `No` count in a tally; `Routine` is grey.
+// Each message has a name, a label, a tone and the fields to display. The tones `Yes` and `No` count in a tally,
+// and `Routine` is drawn in grey.
 messages! {
     impl Message {
         Self::Ask(Ask { motion, command }) => Ask "yes or no?" Plain { motion, value: command.op.value() },
@@ -138,46 +139,47 @@ messages! {
     }
 }
 
-/// The state of a motion, as far as a node knows it.
+/// A node's record of one motion (a proposed write that is put to a vote): its command, the node's vote and the
+/// outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// The command of the motion.
+    /// The command that the motion proposes.
     pub command: Command,
     /// The node's own vote, if it was asked before it knew the outcome.
     pub vote: Option<bool>,
-    /// Whether it was carried, if the node knows.
+    /// Whether the motion passed, or `None` if the node does not know the outcome.
     pub carried: Option<bool>,
 }
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// The last round of the node's own motions, so that no number is used twice.
+    /// The round number of the last motion that this node opened, stored so that motion numbers are never reused.
     pub round: u32,
     /// The node's own motion that is still open, as far as it knows.
     pub open: Option<(Ballot, Command)>,
     /// All motions on which the node has voted, or whose outcome it knows.
     pub motions: Motions,
-    /// The node's last vote. After a no vote, the command is the no-op.
+    /// The number and command of the motion that the node last voted on. After a no vote, the command is the no-op.
     pub voted: Option<(Ballot, Command)>,
 }
 
 /// One write to the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// The node opens a motion of its own.
+    /// Records the number and command of a motion that this node has opened as coordinator.
     Opened(Ballot, Command),
-    /// The node votes.
+    /// Records the node's vote: the motion's number, its command, and `true` for yes.
     Voted(Ballot, Command, bool),
-    /// The node learns an outcome.
+    /// Records an outcome: the motion's number, its command, and whether it passed.
     Decided(Ballot, Command, bool),
 }
 
-/// Everything fixed for a run.
+/// A node's static configuration: the quorum rule, which nodes vote no, the settings and the enabled flaws.
 #[derive(Clone, Debug)]
 pub struct Config {
     rule: Rule,
-    /// A rule with one vote for each node: for the flaw of a coordinator that ignores the weights.
+    /// A quorum rule with one vote per node, used by the `counts-heads` flaw.
     heads: Rule,
     /// The nodes that vote no.
     objectors: NodeSet,
@@ -191,7 +193,7 @@ impl Config {
     }
 }
 
-/// A node: a voter, and a coordinator of its clients' motions.
+/// A node that votes on all motions and coordinates the motions that its own clients request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     me: NodeId,
@@ -207,7 +209,8 @@ impl Protocol for Vote {
 
     const SPEC: &'static Spec = &SPEC;
 
-    /// A coordinator sent the outcome to itself, too.
+    /// Numbers decision messages as if the coordinator also sent one to itself, which keeps the message numbers in
+    /// saved scenarios valid.
     fn numbering(_: &Config, from: NodeId, _: NodeId, message: &Message) -> Numbering {
         match message {
             Message::Decision(Decision { motion, .. }) if motion.node() == from => {
@@ -257,7 +260,7 @@ impl Protocol for Vote {
         let participants: NodeSet =
             config.all().iter().filter(is_needed).filter(|_| supporters != config.all()).collect();
         let voters = if passes(supporters) && participants != supporters { supporters } else { config.all() };
-        // The fewest objectors that can rule a motion out are the heaviest.
+        // The smallest set of no voters that can defeat a motion consists of those with the highest weights.
         let mut heaviest = Vec::from_iter(config.objectors.iter().filter(|_| !passes(supporters)));
         heaviest.sort_by_cached_key(|node| u64::MAX - u64::from(config.rule.weight_of(*node).0));
         let left = |count: &usize| config.all().minus(heaviest[..*count].iter().copied().collect());
@@ -388,12 +391,12 @@ impl Vote {
     }
 }
 
-/// The effect of a motion's outcome: its command, or the no-op.
+/// Returns the motion's command if it passed, or a no-op if it was rejected.
 const fn effect(command: Command, carried: bool) -> Command {
     if carried { command } else { Command::NOOP }
 }
 
-/// The answer to the motion's client.
+/// Returns the reply for the client that requested the motion.
 const fn answer(carried: bool) -> Outcome {
     if carried { Outcome::Done } else { Outcome::Refused }
 }
@@ -409,8 +412,8 @@ impl model::Message for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // Each number is used for only one motion, also after a crash of its coordinator. And an outcome
-            // stays the same even if the weights change later.
+            // A motion number must never be reused, even if its coordinator crashes. An outcome must also stay the
+            // same if the weights change later.
             Self::Ask(_) | Self::Answer(_) | Self::Decision(_) => true,
             Self::Inquire(_) => false,
         }

@@ -1,4 +1,4 @@
-//! The picture of a vote: a ring of voters, each with its vote and the outcome that it knows.
+//! The diagram layout for the weighted vote: a ring of voters, each showing its vote and the outcome if known.
 
 use super::{Config, DECIDE, Vote};
 use crate::model::picture::{Card, Chip, Label, Layout};

@@ -1,4 +1,4 @@
-//! The rounds of a vote, and the words for them in a sequence diagram.
+//! Describes the request-reply round of the weighted vote, so that sequence diagrams can group and label its messages.
 
 use super::DECIDE;
 use crate::model::rounds::{Needs, RoundKind, RoundTable};

@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of the protocol: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::model::declare::{flaws, number, phases, range, roles, settings, switch, timers};
 use crate::model::{ArgKind, Epoch, MeetRule, Source, SpanRange, Spec};
 use crate::papers;
 
-/// The fixed properties of the weighted vote.
+/// The static description of the weighted vote.
 pub const SPEC: Spec = Spec {
     id: "vote",
     name: text!("name", "Weighted vote"),
@@ -45,7 +45,8 @@ phases! {
     pub DECIDE = "decide" "Decide";
 }
 
-// A role has a name for claims, a name for people, and a rank: from 0 for an ordinary node to 3 for a lasting leader.
+// Each role has an ID for use in claims, a display name and a rank, from 0 for an ordinary node to 3 for a
+// long-lived leader.
 roles! {
     /// The roles of a node.
     pub enum Role {
@@ -68,7 +69,7 @@ timers! {
     }
 }
 
-// A setting has a name for documents, a name for people, a heading in the page, and its limits and default.
+// Each setting has an ID for scenario files, a display name, a section in the playground, and its limits and default.
 settings! {
     /// What can be set.
     pub struct Set {

@@ -44,12 +44,12 @@ impl Voter {
         self.last_outcome.as_ref()
     }
 
-    /// The value of the latest motion that the node knows to be carried.
+    /// Returns the value of the latest motion known to have passed.
     pub(super) fn last_carried(&self) -> Option<Value> {
         self.disk.motions.last_carried().and_then(|(_, command)| command.op.value())
     }
 
-    /// The outcome of a client's request, if it is a motion whose outcome is known.
+    /// Returns whether the motion for `command` passed, or `None` if the outcome is unknown.
     pub(super) fn outcome_of(&self, command: Command) -> Option<bool> {
         self.disk.motions.of(command)?.carried
     }
@@ -118,7 +118,7 @@ impl Voter {
         }
     }
 
-    /// Asks all nodes for the outcome: other nodes than the coordinator may know it, too.
+    /// Asks all other nodes for the missing outcomes, because the coordinator may not be the only node that knows them.
     pub(super) fn on_doubt(&self, turn: &mut Turn<'_>) {
         let Some(motion) = self.in_doubt() else {
             turn.because(Why::IgnoredDoubt {});
@@ -133,7 +133,7 @@ impl Voter {
     }
 }
 
-/// The node's vote on a command: always the same.
+/// Returns whether this node votes yes on `command`. The result is deterministic.
 fn approves(turn: &Turn<'_>, command: Command) -> bool {
     let odd = command.op.value().is_some_and(|value| value.0 % 2 == 1);
     !turn.config.objectors.contains(turn.me) || turn.config.set.picky && !odd

@@ -1,9 +1,9 @@
-//! Why a node acts: every rule, and where the papers have it.
+//! The protocol rules that a node reports to explain its actions. Each rule cites the paper that it comes from.
 
 use crate::model::declare::reasons;
 use crate::model::{Ballot, Milli, NodeId, Value, Weight};
 
-// A rule has a sentence, its facts, an importance (`Routine`, `Step` or `Notable`), and its place in the paper.
+// Each rule has a sentence, its fields, an importance (`Routine`, `Step` or `Notable`) and a citation.
 reasons! {
     /// Why a node acts.
     pub enum Why {

@@ -1,5 +1,5 @@
-//! A connection between a leader and a follower: its messages are numbered and taken in order, and it is
-//! closed when one is lost.
+//! A FIFO connection between a leader and a follower. Messages are numbered and delivered in order, and losing a
+//! message breaks the connection.
 
 use super::{Body, Epoch, Packet, Turn, Why};
 use crate::model::NodeId;
@@ -7,44 +7,42 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// The maximal number of messages that may wait for a missing one. With more, the connection counts as
-/// broken.
+/// The maximum number of out-of-order messages to buffer. Beyond this, the connection is considered broken.
 const HELD_MAX: usize = 256;
 
-/// One end of a connection, as TCP keeps it (Zab §III: integrity, prefix and single iteration of the
-/// channels).
+/// One end of a TCP-like connection (Zab §III: the integrity, prefix and single-iteration properties of channels).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Channel {
     /// The number of the connection in the leader's epoch.
     pub session: u32,
     /// The number of messages that this end has sent.
     sent: u32,
-    /// The number of messages that this end has taken from the other end.
+    /// The number of messages that this end has received in order.
     taken: u32,
-    /// The messages that have arrived before their turn.
+    /// The messages that arrived out of order, by sequence number.
     held: BTreeMap<u32, Body>,
 }
 
 impl Channel {
-    /// The leader's end. Its first message has asked for the promise.
+    /// Creates the leader's end, which has already sent `NewEpoch` as its first message.
     pub const fn asking(session: u32) -> Self {
         Self { session, sent: 1, taken: 0, held: BTreeMap::new() }
     }
 
-    /// The follower's end, which the leader's first message opens.
+    /// Creates the follower's end, which has already received the leader's first message.
     pub const fn answering(session: u32) -> Self {
         Self { session, sent: 0, taken: 1, held: BTreeMap::new() }
     }
 
-    /// The next message to send.
+    /// Wraps `body` in a packet with the next sequence number.
     pub const fn packet(&mut self, epoch: Epoch, body: Body) -> Packet {
         let number = self.sent;
         self.sent += 1;
         Packet { epoch, session: self.session, number, body }
     }
 
-    /// Takes an arriving message, if it is the next one in order. Returns `Break` if the connection is
-    /// broken.
+    /// Returns an incoming message if it is next in order. Early messages are buffered and duplicates are dropped.
+    /// Returns `Break` if the connection is broken.
     pub fn take(
         &mut self,
         turn: &mut Turn<'_>,
@@ -73,7 +71,7 @@ impl Channel {
         Continue(None)
     }
 
-    /// The next message that has waited and may be taken now.
+    /// Removes and returns the buffered message that is next in order, if it has arrived.
     pub fn next(&mut self) -> Option<Body> {
         let body = self.held.remove(&self.taken)?;
         self.taken += 1;

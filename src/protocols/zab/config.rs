@@ -1,4 +1,4 @@
-//! Everything fixed for a run.
+//! The static configuration of a Zab server: its quorum rule, settings and enabled flaws.
 
 use super::{Flaws, Reads, Set};
 use crate::machines::MachineSetup;
@@ -10,13 +10,13 @@ use crate::quorum::Rule;
 pub struct Config {
     /// The weights and thresholds of each phase.
     pub rule: Rule,
-    /// The servers that vote: all that have a weight. The others are observers.
+    /// The servers with a non-zero weight. All other servers are observers.
     pub voters: NodeSet,
-    /// The settings.
+    /// The user-adjustable Zab settings, such as timeouts and the read mode.
     pub set: Set,
     /// The state machine to which transactions are applied.
     pub machine: MachineSetup,
-    /// The flaws that are switched on.
+    /// The protocol bugs that are deliberately enabled.
     pub flaws: Flaws,
 }
 
@@ -35,7 +35,7 @@ impl Config {
         }
     }
 
-    /// Whether a server answers reads by itself.
+    /// Returns whether servers serve reads from their local state.
     #[must_use]
     pub fn local_reads(&self) -> bool {
         self.set.reads == Reads::Local

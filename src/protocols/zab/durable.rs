@@ -5,43 +5,43 @@ use crate::machines::Machine;
 use crate::model::{Base, Durable as DurableTrait, Entry, Index, Log};
 use std::sync::Arc;
 
-/// The name of a transaction: the epoch of its primary, and its count there, from 1.
+/// A transaction ID, made of the primary's epoch and a counter that starts at 1 in each epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zxid {
-    /// The epoch.
+    /// The epoch in which the transaction was proposed.
     pub epoch: Epoch,
-    /// The count; 0 before the first.
+    /// The transaction's number within the epoch, or 0 before the first transaction.
     pub counter: u32,
 }
 
-/// The part of a history by which histories are compared. An epoch should begin with the greatest one.
+/// The key for comparing how up to date two histories are. A new epoch should start from the greatest history.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Summary {
-    /// The last epoch that its server has entered (f.a).
+    /// The last epoch that the server entered (f.a in the paper).
     pub epoch: Epoch,
-    /// Its last transaction.
+    /// The zxid of the last transaction in the history.
     pub last: Zxid,
 }
 
-/// The part of a history up to a transaction, replaced by the resulting state.
+/// The state that replaces a compacted prefix of the history.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// The place after which the rest of the history follows.
+    /// The log position of the last transaction in the snapshot.
     pub base: Base,
-    /// The count of the last transaction in it.
+    /// The zxid counter of the last transaction in the snapshot.
     pub counter: u32,
-    /// The state after its transactions.
+    /// The state machine after applying the snapshot's transactions.
     pub machine: Arc<Machine>,
 }
 
 /// The persistent state of a server (Zab §IV, and ZooKeeper's names).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
-    /// The last epoch promised (f.p).
+    /// The last epoch that the server promised to a prospective leader (f.p in the paper).
     pub accepted_epoch: Epoch,
-    /// The last epoch entered (f.a).
+    /// The last epoch whose leader's history the server adopted (f.a in the paper).
     pub current_epoch: Epoch,
-    /// The history (h_f).
+    /// The transaction history (h_f in the paper).
     pub log: Log,
     /// The snapshot that replaces the compacted part of the history.
     pub snapshot: Option<Snapshot>,
@@ -50,13 +50,13 @@ pub struct Durable {
 /// One write to disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// An epoch is promised.
+    /// Sets `accepted_epoch`.
     Promise(Epoch),
-    /// An epoch is entered.
+    /// Sets `current_epoch`.
     Enter(Epoch),
     /// A transaction is added to the end of the history.
     Append(Entry),
-    /// Several transactions are added.
+    /// Appends several transactions to the history.
     Extend(Arc<[Entry]>),
     /// The history is truncated after this index.
     Truncate(Index),
@@ -102,26 +102,26 @@ impl DurableTrait for Durable {
 }
 
 impl Durable {
-    /// The name of the last transaction.
+    /// Returns the zxid of the last transaction.
     #[must_use]
     pub fn last(&self) -> Zxid {
         self.zxid(self.log.last_index()).unwrap_or_default()
     }
 
-    /// The summary of the history, for comparisons.
+    /// Returns the current epoch and the last zxid, which determine how up to date this server's history is.
     #[must_use]
     pub fn summary(&self) -> Summary {
         Summary { epoch: self.current_epoch, last: self.last() }
     }
 
-    /// The last compacted transaction: its index, epoch and count.
+    /// Returns the index and zxid of the last compacted transaction.
     fn base(&self) -> (Index, Zxid) {
         let base = self.log.base();
         let counter = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.counter);
         (base.index, Zxid { epoch: base.term, counter })
     }
 
-    /// The name of the transaction at an index. Index 0 has the name before the first transaction.
+    /// Returns the zxid of the transaction at `index`. Index 0 has the zxid that precedes all transactions.
     #[must_use]
     pub fn zxid(&self, index: Index) -> Option<Zxid> {
         let epoch = self.log.term(index)?;
@@ -150,14 +150,13 @@ impl Durable {
         (zxid.counter > 0 && self.log.term(index) == Some(zxid.epoch)).then_some(index)
     }
 
-    /// The last index whose epoch is not above the given one. If all epochs are above it, the index of the
-    /// base.
+    /// Returns the last index whose epoch is at most `epoch`, or the snapshot's index if there is none.
     #[must_use]
     pub fn last_not_above(&self, epoch: Epoch) -> Index {
         self.log.last_not_above(epoch, Index::MAX).unwrap_or(self.log.base().index)
     }
 
-    /// A snapshot of the history up to the index to which the machine has applied it.
+    /// Creates a snapshot from `machine`, which must have applied the history up to `index`.
     #[must_use]
     pub fn snapshot_at(&self, index: Index, machine: &Machine) -> Option<Snapshot> {
         let (base, counter) = (self.log.base_at(index)?, self.zxid(index)?.counter);

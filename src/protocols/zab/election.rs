@@ -14,26 +14,26 @@ use std::ops::ControlFlow::{self, Break, Continue};
 pub struct Vote {
     /// The last epoch that the proposed leader has entered.
     pub epoch: Epoch,
-    /// The last transaction of its history.
+    /// The zxid of the proposed leader's last transaction.
     pub zxid: Zxid,
     /// The proposed leader.
     pub leader: NodeId,
 }
 
-/// The state of a server that looks for a leader. Its methods return `Break` once it has found one: the
-/// leader that it votes for.
+/// The state of a server that is electing a leader (LOOKING in ZooKeeper). Its methods return `Break` once the
+/// server's current vote is final.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Looking {
     /// The last vote of each server in this round, its own included.
     pub(super) received: BTreeMap<NodeId, Vote>,
-    /// The last notifications of servers that no longer look: vote, round and stance.
+    /// The latest vote, round and state reported by each server that has finished the election.
     pub(super) settled: BTreeMap<NodeId, (Vote, u32, Stance)>,
-    /// Whether a quorum agrees with this server's vote, and the server waits for a better vote.
+    /// Whether a quorum agrees with this server's vote and the server is briefly waiting in case a better vote arrives.
     pub(super) settling: bool,
 }
 
 impl Zab {
-    /// Gives up its role and starts a new round.
+    /// Leaves the current role and starts a new election round.
     pub(super) fn become_looking(&mut self, turn: &mut Turn<'_>) {
         let Self { server, role } = self;
         if let Role::Follower(follower) = role {
@@ -43,7 +43,7 @@ impl Zab {
             turn.cancel_timer(Timer::Contact);
             turn.cancel_timer(Timer::Tick);
         }
-        // Clients that wait here get no answer any more, and will ask again.
+        // Waiting clients get no reply and will retry.
         server.asked.clear();
         server.clock = server.clock.saturating_add(1);
         server.vote = server.own_vote();
@@ -62,7 +62,7 @@ impl Zab {
         self.maybe_settle(turn, found);
     }
 
-    /// If a leader is found, this server leads or follows, as its vote says.
+    /// Becomes the leader or a follower according to the final vote, if the election has ended.
     pub(super) fn maybe_settle(&mut self, turn: &mut Turn<'_>, found: ControlFlow<()>) {
         match self.server.vote.leader {
             _ if found.is_continue() => {}
@@ -123,8 +123,7 @@ impl Zab {
 }
 
 impl Looking {
-    /// Notes a vote of this round. Votes only rise within a round, so a lesser vote was sent earlier and
-    /// arrived late.
+    /// Records a vote for this round. A server's vote only increases within a round, so a lower vote is stale.
     fn hear(&mut self, from: NodeId, vote: Vote) {
         let known = self.received.entry(from).or_insert(vote);
         *known = vote.max(*known);
@@ -219,11 +218,11 @@ impl Looking {
         Continue(())
     }
 
-    /// Handles the vote of a server that no longer looks for a leader. A late server joins a leader that is
-    /// established. It also joins a leader that is not established yet, if a quorum follows it.
+    /// Handles a notification from a server that has finished the election. This server joins that leader if it is
+    /// established, or if a quorum follows it.
     ///
-    /// If the phases need different weights, the quorum that keeps a leader established may be lighter than
-    /// one that elects. So the notification of an established leader is enough.
+    /// An established leader's own notification is sufficient, because with per-phase thresholds its followers may
+    /// not form an election quorum.
     fn on_settled(
         &mut self,
         server: &mut Server,
@@ -272,7 +271,7 @@ impl Looking {
         });
         turn.set_timer(Timer::Notify, turn.config.set.notify);
         server.notify_all(turn);
-        // After a change of weights by hand, the present votes may be a quorum.
+        // After a manual change of weights, the existing votes may form a quorum.
         self.check_election(server, turn)
     }
 }

@@ -1,4 +1,4 @@
-//! The guarantees and uses of the protocol, and the scenarios that show them.
+//! Zab's catalogue entry: its guarantees, its checked properties and the scenarios that demonstrate them.
 
 use super::properties::{
     GlobalPrimaryOrder, Integrity, LEADERSHIP, LocalPrimaryOrder, PREFIX_CONSISTENCY, PrimaryIntegrity,
@@ -58,7 +58,6 @@ impl Listed for Zab {
                 ),
             ],
         },
-        // The phases: discover, sync, commit.
         properties: || {
             vec![
                 Box::new(ElectionSafety::new(DISCOVER).called(&LEADERSHIP, Zab::SPEC.epoch.name)),

@@ -1,21 +1,21 @@
-//! The follower, and the observer: it promises an epoch, takes over the leader's history, and then accepts
-//! its transactions.
+//! The follower and observer roles, which promise an epoch, adopt the leader's history and then accept its
+//! transactions.
 
 use super::channel::Channel;
 use super::{Body, Epoch, FollowerInfo, Packet, Role, Server, Sync, Timer, Turn, Why, Write, Zab, Zxid};
 use crate::model::{Command, Durable as _, Entry, Index, NodeId};
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// The progress of a follower with its leader.
+/// How far a follower has progressed in joining its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// It has asked for a connection.
+    /// The follower has requested a connection.
     Connecting,
-    /// It has promised the leader's epoch, or had promised it before.
+    /// The follower has promised the leader's epoch, now or earlier.
     Promised,
-    /// It has the leader's history.
+    /// The follower has received the leader's history.
     Handed,
-    /// It has entered the epoch.
+    /// The follower has entered the leader's epoch.
     Entered,
     /// The leader is established, and this server answers clients.
     Active,
@@ -24,15 +24,15 @@ pub enum Stage {
 /// The state of a follower or an observer. Its methods return `Break` if it has to look for a leader again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Follower {
-    /// Its leader.
+    /// The leader that this server follows.
     pub leader: NodeId,
-    /// The leader's epoch; 0 until the leader has told it.
+    /// The leader's epoch, or 0 until the leader announces it.
     pub epoch: Epoch,
-    /// Its progress.
+    /// How far this server has progressed in joining the leader.
     pub stage: Stage,
     /// The connection, once the leader has opened it.
     pub(super) channel: Option<Channel>,
-    /// For a flaw: writes that were acknowledged but are not on disk yet.
+    /// The writes that were acknowledged but not yet persisted. Empty unless the `acks-before-durable` flaw is enabled.
     late: Vec<Write>,
 }
 
@@ -65,7 +65,7 @@ impl Follower {
         }
     }
 
-    /// Takes a message of the leader's connection, and then the messages that have waited for it.
+    /// Handles a packet from the leader, followed by any buffered packets that are now in order.
     pub(super) fn on_packet(
         &mut self,
         server: &mut Server,
@@ -152,7 +152,7 @@ impl Follower {
         Continue(())
     }
 
-    /// Phase 2: makes its history equal to the leader's.
+    /// Updates the local history to match the leader's (phase 2).
     fn on_sync(&mut self, server: &mut Server, turn: &mut Turn<'_>, sync: &Sync) -> ControlFlow<()> {
         let (leader, Sync { from, snapshot, keep, entries }) = (self.leader, sync);
         let last = server.durable.last();
@@ -195,7 +195,8 @@ impl Follower {
         Continue(())
     }
 
-    /// Writes the history that was handed over; with the flaw, only when the next transaction comes.
+    /// Persists part of the leader's history. The `acks-before-durable` flaw defers the write until the next
+    /// transaction arrives.
     fn keep(&mut self, server: &mut Server, turn: &mut Turn<'_>, write: Write) {
         if turn.config.flaws.acks_before_durable {
             server.durable.apply(&write);
@@ -205,7 +206,7 @@ impl Follower {
         }
     }
 
-    /// Carries out the delayed writes.
+    /// Persists the writes that the `acks-before-durable` flaw deferred.
     pub(super) fn write_late(&mut self, server: &Server, turn: &mut Turn<'_>) {
         if !self.late.is_empty() {
             // The node's own copy already contains these writes.
@@ -214,7 +215,8 @@ impl Follower {
         }
     }
 
-    /// Phase 2: enters the epoch, with the history on disk.
+    /// Handles NEWLEADER (phase 2) by persisting the leader's epoch as the current epoch and acknowledging the
+    /// synchronised history.
     fn on_new_leader(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         let Self { leader, epoch, stage, .. } = *self;
         let unhanded = turn.config.flaws.skips_sync && stage == Stage::Promised;
@@ -252,12 +254,12 @@ impl Follower {
         server.deliver_up_to(turn, index);
     }
 
-    /// The index of a transaction of the leader's epoch.
+    /// Returns the log index of the transaction with the zxid counter `counter` in the leader's epoch.
     fn index_of(&self, server: &Server, counter: u32) -> Option<Index> {
         server.durable.before(self.epoch)?.checked_add(counter)
     }
 
-    /// Phase 3: takes the next transaction of the epoch that this server is in (invariants 1 and 2 of §VI-B).
+    /// Appends and acknowledges the next transaction of the current epoch (phase 3, invariants 1 and 2 of §VI-B).
     fn on_propose(
         &mut self,
         server: &mut Server,

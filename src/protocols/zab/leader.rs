@@ -1,4 +1,5 @@
-//! The leader: it asks for promises, hands over its history, and then broadcasts.
+//! The leader role, which collects promises for a new epoch, synchronises its followers and then broadcasts
+//! transactions.
 
 use super::channel::Channel;
 use super::{
@@ -11,31 +12,31 @@ use crate::quorum::{Standing, Tally};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// The progress of a leader.
+/// The protocol phase that a leader is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// It asks which epochs have been promised.
+    /// The leader is learning which epochs the servers have promised.
     Discovery,
-    /// It has chosen an epoch, and asks for promises.
+    /// The leader has chosen an epoch and is collecting promises.
     Promises,
-    /// It hands over its history.
+    /// The leader is sending its history to the followers.
     Synchronisation,
-    /// It is established.
+    /// The leader is established and broadcasts transactions.
     Broadcast,
 }
 
-/// The progress of a leader with one of its learners.
+/// How far the leader has progressed in synchronising one follower or observer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Step {
     /// The learner has connected.
     Connected,
-    /// The learner has told its promise.
+    /// The learner has acknowledged the new epoch.
     Answered,
     /// The learner was sent the history.
     Handed,
     /// The learner has acknowledged the history.
     Synced,
-    /// The learner serves.
+    /// The learner is serving clients.
     Active,
 }
 
@@ -44,14 +45,14 @@ enum Step {
 struct Learner {
     channel: Channel,
     step: Step,
-    /// The last transaction in the learner's history, as the learner told it.
+    /// The zxid of the last transaction in the history that the learner reported.
     last: Zxid,
     /// The last index of the history that was sent to the learner.
     handed: Index,
 }
 
 impl Learner {
-    /// A learner that has answered the first message of a connection.
+    /// Creates the state for a follower or observer that has just replied on the connection numbered `session`.
     fn new(session: u32) -> Self {
         let channel = Channel::asking(session);
         Self { channel, step: Step::Connected, last: Zxid::default(), handed: Index(0) }
@@ -61,35 +62,35 @@ impl Learner {
 /// The state of a leader. Its methods return `Break` if it gives up and looks for a leader again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leader {
-    /// Its epoch; 0 until it is chosen.
+    /// The leader's epoch, or 0 until it is chosen.
     pub epoch: Epoch,
-    /// Its progress.
+    /// The leader's current phase.
     pub phase: Phase,
     /// The highest epoch that a server has promised.
     highest: Epoch,
-    /// Its history when it began to lead.
+    /// The epoch and last zxid of this server's history when it became the leader.
     summary: Summary,
-    /// The servers that have told which epoch they have promised.
+    /// The servers that have reported their last promised epoch.
     infos: Tally,
     /// The servers that have promised the new epoch.
     promises: Tally,
     /// The servers that have acknowledged the history.
     histories: Tally,
-    /// The connection that is offered to each server that asks for one. It replaces an earlier connection
-    /// only when the server answers on it. So a late or repeated request breaks no connection.
+    /// The connection number offered to each server that requested one. It replaces an existing connection only
+    /// when the server replies on it, so a late or duplicate request cannot break a connection.
     offered: BTreeMap<NodeId, u32>,
     learners: BTreeMap<NodeId, Learner>,
     /// The last index up to which each server is known to have the history on disk, in this epoch.
     acked: Vec<Index>,
-    /// The last index of the history with which the epoch begins, and its fingerprint.
+    /// The last log index of the history that the leader had when its epoch began, and the log's hash up to that index.
     initial: (Index, u64),
     /// The number of connections that the leader has opened.
     sessions: u32,
     /// The servers that the leader has heard from since the last check.
     heard: NodeSet,
-    /// The requests in its history.
+    /// The IDs of the requests in the leader's history, used to detect retries.
     logged: Sessions,
-    /// The clock from which the machine gets its time, and the last time that the machine was told.
+    /// The clock that generates timestamp transactions for the state machine.
     clock: LogClock,
     stamped: u32,
 }
@@ -131,7 +132,7 @@ impl Zab {
 }
 
 impl Leader {
-    /// Counts a server that has told which epoch it has promised.
+    /// Counts a server's report of its last promised epoch.
     fn count_info(&mut self, server: &mut Server, turn: &mut Turn<'_>, from: NodeId, accepted: Epoch) {
         self.highest = self.highest.max(accepted);
         let standing = self.infos.record(&turn.config.rule, from, true);
@@ -163,12 +164,12 @@ impl Leader {
         self.tell_self(turn, Body::AckEpoch { summary: self.summary, counts: true });
     }
 
-    /// The leader sends itself a message, which waits until its writes are on disk.
+    /// Sends a message to the leader itself, which is delivered once its earlier writes are on disk.
     fn tell_self(&self, turn: &mut Turn<'_>, body: Body) {
         turn.send(turn.me, Packet { epoch: self.epoch, session: 0, number: 0, body });
     }
 
-    /// Offers a connection: its first message asks for the promise.
+    /// Offers a connection by sending `NewEpoch`, which requests the follower's promise.
     fn ask(&self, turn: &mut Turn<'_>, to: NodeId, session: u32) {
         turn.send(to, Packet { epoch: self.epoch, session, number: 0, body: Body::NewEpoch });
     }
@@ -214,8 +215,8 @@ impl Leader {
         Continue(())
     }
 
-    /// Takes a message of a learner's connection, and then the messages that have waited for it; or a message
-    /// that the leader sent to itself.
+    /// Handles a packet from the leader itself or from a learner, followed by any buffered packets that are now in
+    /// order.
     pub(super) fn on_packet(
         &mut self,
         server: &mut Server,
@@ -242,7 +243,7 @@ impl Leader {
             return;
         };
         if next.is_some() {
-            // Messages that wait for a lost one show that the connection is broken, not that it works.
+            // Only in-order messages count as contact, because buffered messages suggest a broken connection.
             self.heard.insert(from);
         }
         while let Some(body) = next {
@@ -269,7 +270,8 @@ impl Leader {
         }
     }
 
-    /// Phase 1: counts a promise. A server that had promised the epoch before is only a learner.
+    /// Counts a promise (phase 1). A server that had already promised this epoch may join, but does not count
+    /// towards the quorum.
     fn on_ack_epoch(
         &mut self,
         server: &mut Server,
@@ -323,14 +325,14 @@ impl Leader {
         }
     }
 
-    /// The learners that have reached at least the given step, in order.
+    /// Returns the followers and observers that have reached at least the synchronisation stage `step`, in ID order.
     fn learners_from(&self, step: Step) -> impl Iterator<Item = NodeId> + use<> {
         let learners = self.learners.iter().filter(|(_, learner)| learner.step >= step);
         learners.map(|(node, _)| *node).collect::<NodeSet>().iter()
     }
 
-    /// Sends a learner the message that makes its history equal to the leader's, if the learner has answered.
-    /// An observer gets only committed transactions.
+    /// Synchronises a learner's history with the leader's, if the learner has acknowledged the epoch. An observer
+    /// receives only committed transactions.
     fn hand_over(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         let (durable, observes) = (&server.durable, turn.config.observes(to));
         let soon = if observes { Phase::Broadcast } else { Phase::Synchronisation };
@@ -381,8 +383,8 @@ impl Leader {
         }
     }
 
-    /// Phase 3: a quorum has the history. All of it is committed, and is delivered before any new proposal
-    /// (Primary Integrity).
+    /// Starts the broadcast phase once a quorum has the history. The whole history is committed and delivered
+    /// before any new proposal (Primary Integrity).
     fn establish(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         let (weight, threshold) = turn.config.rule.count(SYNC, self.histories.yes());
         turn.because(Why::Establish { epoch: self.epoch, weight, threshold });
@@ -397,7 +399,7 @@ impl Leader {
         }
     }
 
-    /// Lets a learner serve, if it has acknowledged the history.
+    /// Tells a learner to start serving clients, if it has acknowledged the history.
     fn activate(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId) {
         if let Some(learner) = self.learners.get_mut(&to).filter(|learner| learner.step == Step::Synced) {
             learner.step = Step::Active;
@@ -407,8 +409,7 @@ impl Leader {
         }
     }
 
-    /// Proposes a client's request, so that it gets a place in the order. The request may come from a
-    /// follower.
+    /// Proposes a client request as the next transaction. A follower may have forwarded the request.
     pub(super) fn order(
         &mut self,
         server: &mut Server,
@@ -427,7 +428,7 @@ impl Leader {
             turn.because(Why::AwaitRetry { client, seq });
             return;
         }
-        // The machine is told the time before a command that depends on it, in the same order on all servers.
+        // Log the time before a command that depends on it, so that all servers apply both in the same order.
         if let Some(stamp) = self.clock.stamp(&server.machine, command.op, turn.now)
             && let Op::Clock { at } = stamp.op
             && at > self.stamped
@@ -442,8 +443,7 @@ impl Leader {
         });
     }
 
-    /// Phase 3: sends a transaction to all followers that have the history, or will have it. Returns the
-    /// transaction's count.
+    /// Sends a transaction to all followers that have been sent the history (phase 3). Returns its zxid counter.
     fn propose(&mut self, server: &mut Server, turn: &mut Turn<'_>, command: Command) -> u32 {
         let (start, _) = self.initial;
         let counter = server.durable.log.last_index() + 1 - start;
@@ -495,7 +495,7 @@ impl Leader {
         server.deliver_up_to(turn, index);
     }
 
-    /// Sends an observer the committed transactions after one index, up to another.
+    /// Sends an observer the committed transactions after index `after`, up to and including `last`.
     fn inform(&mut self, server: &Server, turn: &mut Turn<'_>, to: NodeId, after: Index, last: Index) {
         for index in (after + 1).through(last) {
             let Some(Entry { command, .. }) = server.durable.log.get(index).copied() else { break };
@@ -510,7 +510,7 @@ impl Leader {
         for to in self.learners_from(Step::Answered) {
             self.say(turn, to, Body::Ping);
         }
-        // If weights were changed by hand, the acknowledgements may be enough now.
+        // If the weights were changed manually, the acknowledgements may now be sufficient.
         self.maybe_commit(server, turn);
         server.maybe_compact(turn);
     }
@@ -539,7 +539,7 @@ impl Leader {
         }
     }
 
-    /// Whether the leader is established.
+    /// Returns whether a quorum has acknowledged the leader's history, so that it may broadcast transactions.
     pub(super) fn is_established(&self) -> bool {
         self.phase == Phase::Broadcast
     }
@@ -557,12 +557,12 @@ impl Leader {
         }
     }
 
-    /// Whether the transaction with this count still needs a quorum.
+    /// Returns whether the transaction with this zxid counter still needs a quorum.
     pub(super) fn awaits(&self, counter: u32, commit: Index) -> bool {
         self.is_established() && self.initial.0.checked_add(counter).is_some_and(|index| index > commit)
     }
 
-    /// The servers that are connected, and those that serve.
+    /// Returns the connected servers, and the subset that is serving clients.
     pub(super) fn connected(&self) -> (NodeSet, NodeSet) {
         let active = self.learners.iter().filter(|(_, learner)| learner.step == Step::Active);
         let connected = self.learners.keys().chain(self.offered.keys());
@@ -589,7 +589,7 @@ impl Leader {
     }
 }
 
-/// The message that makes a history which ends with `last` equal to this one up to an index.
+/// Builds the DIFF, TRUNC or SNAP message that makes a history ending at `last` match the leader's history up to `end`.
 fn plan(durable: &Durable, last: Zxid, end: Index) -> Sync {
     let base = durable.log.base();
     if let Some(index) = durable.index_of(last).filter(|index| *index <= end) {

@@ -7,12 +7,12 @@ use crate::model::declare::{messages, variants};
 use crate::model::{Command, Entry, Fact, Forge, Forgery, Message as MessageTrait};
 use std::sync::Arc;
 
-/// The position of a server towards its vote.
+/// The state that a server reports in its election notifications.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stance {
     /// The server is looking for a leader.
     Looking,
-    /// The server follows the one for which it voted.
+    /// The server follows the leader that it voted for.
     Following,
     /// The server leads, but is not established yet.
     Leading,
@@ -55,11 +55,11 @@ variants! {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
     // From the leader to its followers:
-    /// Promise this epoch.
+    /// Asks the follower to promise the packet's epoch.
     NewEpoch,
     /// Makes the follower's history equal to the leader's.
     Sync(Arc<Sync>),
-    /// Enter the epoch.
+    /// Asks the follower to enter the packet's epoch after synchronising.
     NewLeader,
     /// The leader is established: the follower may deliver the history up to this transaction, and serve.
     UpToDate {
@@ -68,39 +68,39 @@ pub enum Body {
     },
     /// Proposes a transaction in the current epoch.
     Propose {
-        /// Its count.
+        /// The zxid counter of the proposed transaction.
         counter: u32,
-        /// Its command.
+        /// The transaction's command.
         command: Command,
     },
     /// The transactions of the epoch up to this one are committed.
     Commit {
-        /// Its count.
+        /// The zxid counter of the last committed transaction.
         counter: u32,
     },
     /// A committed transaction, for an observer.
     Inform {
-        /// Its count.
+        /// The zxid counter of the committed transaction.
         counter: u32,
-        /// Its command.
+        /// The transaction's command.
         command: Command,
     },
     /// Shows that the leader is alive.
     Ping,
 
     // From followers to their leader:
-    /// The epoch is promised.
+    /// The follower has promised the new epoch.
     AckEpoch {
-        /// The summary of the follower's history.
+        /// The follower's current epoch and last zxid, which show how up to date its history is.
         summary: Summary,
-        /// Whether this is the promise: false if the epoch had been promised before.
+        /// Whether the reply counts towards the quorum. It is `false` if the follower had already promised this epoch.
         counts: bool,
     },
     /// The follower has saved the history to disk and entered the new epoch.
     AckNewLeader,
     /// The transactions of the epoch up to this one are on disk.
     Ack {
-        /// Its count.
+        /// The zxid counter of the last persisted transaction.
         counter: u32,
     },
     /// A client's request.
@@ -186,9 +186,8 @@ impl MessageTrait for Message {
 
     fn promises(&self) -> bool {
         match self {
-            // No guarantee depends on an election, so these messages need not wait for the disk. If a
-            // follower loses the promise that it has told in a crash, the next epoch is only higher than
-            // necessary.
+            // No guarantee depends on an election, so these messages need not wait for the disk. If a crash loses a
+            // promise that a follower has reported, the next epoch is merely higher than necessary.
             Self::Notification(_) | Self::FollowerInfo(_) => false,
             Self::Packet(packet) => packet.body.promises(),
         }
@@ -205,7 +204,7 @@ impl MessageTrait for Message {
 impl Body {
     const fn promises(&self) -> bool {
         match self {
-            // Each epoch is proposed only once, also after a crash of its leader.
+            // Each epoch must be proposed only once, even if its leader crashes.
             Self::NewEpoch | Self::AckEpoch { .. } | Self::AckNewLeader | Self::Ack { .. } => true,
             // The leader acknowledges its own history by messages to itself. A quorum has committed
             // transactions on disk.

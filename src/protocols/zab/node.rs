@@ -1,4 +1,4 @@
-//! A server: the entry point for all inputs, and the table that assigns them to the roles.
+//! The Zab node, which receives all inputs and dispatches them to the roles.
 
 use super::follower::Stage;
 use super::leader::Phase;
@@ -175,9 +175,8 @@ impl Protocol for Zab {
 }
 
 impl Zab {
-    /// Starts anew if the server has gained or lost its vote, because weights were changed by hand. This is
-    /// necessary because a leader sends different messages to observers and to followers, and a server that
-    /// looks for a leader asks only voters.
+    /// Restarts the election if a manual change of weights gave this server a vote or removed it. This is necessary
+    /// because leaders send different messages to observers and followers, and only voters take part in elections.
     fn take_up_weights(&mut self, turn: &mut Turn<'_>) {
         let Self { server, role } = self;
         let observed = std::mem::replace(&mut server.observer, turn.config.observes(turn.me));
@@ -235,7 +234,7 @@ impl Zab {
                 self.maybe_look(turn, goes_on);
             }
             (Role::Leader(leader), Timer::Tick) => leader.on_tick(server, turn),
-            // A user can let any timer run out, even one that was never set.
+            // A user can fire any timer, even one that was never set.
             (Role::Looking(_), Timer::Contact | Timer::Tick)
             | (Role::Follower(_) | Role::Leader(_), Timer::Notify | Timer::Settle) => {
                 turn.because(Why::IgnoreTimer {});
@@ -243,14 +242,14 @@ impl Zab {
         }
     }
 
-    /// Looks for a leader again, if a follower or a leader cannot go on.
+    /// Starts a new election if the follower's or leader's handler returned `Break`.
     fn maybe_look(&mut self, turn: &mut Turn<'_>, goes_on: ControlFlow<()>) {
         if goes_on.is_break() {
             self.become_looking(turn);
         }
     }
 
-    /// Takes a client's request, if the server serves. The answer follows when the server delivers the
+    /// Accepts a client request if the server is serving clients. The reply is sent when this server delivers the
     /// transaction.
     fn on_request(&mut self, turn: &mut Turn<'_>, id: RequestId, op: Op) {
         let Self { server, role } = self;
@@ -288,11 +287,10 @@ impl Zab {
         }
     }
 
-    /// Checks conditions on a single server that must hold after every step (the invariants of §VI-B, as far
-    /// as they concern one server).
+    /// Asserts the single-server invariants of §VI-B, which must hold after every step.
     ///
     /// # Panics
-    /// If a condition does not hold, which is a bug in this module.
+    /// Panics if an invariant is violated, which indicates a bug in this module.
     pub fn invariants(&self, config: &Config) {
         let Server { durable, observer, commit, .. } = &self.server;
         self.server.invariants(config);
@@ -303,7 +301,7 @@ impl Zab {
                     assert_eq!(durable.accepted_epoch, role.epoch, "follows in another epoch");
                 }
                 if role.stage >= Stage::Entered {
-                    // (3): the server has left all older epochs, and accepts no transaction of them.
+                    // Invariant 3: the server has left all older epochs and accepts no transactions from them.
                     assert_eq!(durable.current_epoch, role.epoch, "serves in an epoch it is not in");
                 } else {
                     assert!(durable.current_epoch <= role.epoch || role.stage == Stage::Connecting);

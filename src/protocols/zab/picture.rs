@@ -1,4 +1,4 @@
-//! The picture of Zab: a ring of servers, beside their logs with the zxid of each transaction.
+//! The diagram layout for Zab: a ring of servers next to their logs, which show each transaction's zxid.
 
 use super::{COMMIT, DISCOVER, SYNC};
 use crate::model::picture::{Label, Layout, Logs};

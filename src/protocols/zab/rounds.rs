@@ -1,4 +1,5 @@
-//! The rounds of Zab, and the words for them in a sequence diagram.
+//! Describes Zab's message rounds (election, new epoch, synchronisation and proposal), so that sequence diagrams
+//! can group and label their messages.
 
 use super::{COMMIT, DISCOVER, SYNC};
 use crate::model::rounds::{Ending, LogFacts, Needs, RoundKind, RoundTable};

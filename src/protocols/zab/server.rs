@@ -9,17 +9,17 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     pub(super) me: NodeId,
-    /// Whether the server has no weight, and only learns.
+    /// Whether the server has zero weight, and therefore receives transactions without voting.
     pub(super) observer: bool,
     pub(super) durable: Durable,
-    /// The round of its last election (ZooKeeper: the logical clock).
+    /// The server's latest election round, which ZooKeeper calls the logical clock.
     pub(super) clock: u32,
-    /// Its vote in that round.
+    /// The server's vote in the latest election round.
     pub(super) vote: Vote,
-    /// The last index of its history that it has delivered.
+    /// The index of the last delivered transaction.
     pub(super) commit: Index,
     pub(super) machine: Machine,
-    /// The requests that clients have made here, and whose answers they wait for.
+    /// The client requests that this server has received and not yet replied to.
     pub(super) asked: BTreeSet<RequestId>,
 }
 
@@ -34,7 +34,7 @@ impl Server {
         Notification { round: self.clock, vote: self.vote, stance }
     }
 
-    /// Sends the vote of a server that looks for a leader to all voters.
+    /// Sends this server's vote to all other voters during an election.
     pub(super) fn notify_all(&self, turn: &mut Turn<'_>) {
         for to in turn.config.voters.minus(NodeSet::only(self.me)).iter() {
             turn.send(to, self.notification(Stance::Looking));
@@ -71,13 +71,13 @@ impl Server {
         let Self { durable, commit, .. } = self;
         let log = &durable.log;
         assert_eq!(self.observer, config.observes(self.me));
-        // (5)
+        // Invariant 5 of §VI-B.
         assert!(*commit <= log.last_index() && *commit >= log.base().index, "delivers what it lacks");
         assert!(durable.current_epoch <= durable.accepted_epoch, "in an epoch that it has not promised");
         // (1): a history that the server has just taken over may contain transactions of the epoch that it
         // enters next.
         assert!(log.last_term() <= durable.accepted_epoch, "holds a transaction of an epoch not promised");
-        // (2)
+        // Invariant 2 of §VI-B.
         let before = log.term(log.last_index().before()).unwrap_or_default();
         assert!(before <= log.last_term(), "epochs fall along the history");
     }

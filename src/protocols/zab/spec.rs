@@ -1,11 +1,11 @@
-//! The fixed properties of the protocol: its phases, roles, timers and settings, and their names.
+//! The static description of Zab: its phases, roles, timers and settings, with their display names.
 
 use super::{Message, Why};
 use crate::machines::{MACHINE, Offered};
 use crate::model::declare::{choices, flaws, number, phases, range, roles, settings, span, timers};
 use crate::model::{ArgKind, Epoch, MeetRule, Source, Span, SpanRange, Spec};
 
-/// The fixed properties of Zab.
+/// The static description of Zab.
 pub const SPEC: Spec = Spec {
     id: "zab",
     name: text!("name", "Zab"),

@@ -1,4 +1,4 @@
-//! Why a node acts: every rule, and where the papers have it.
+//! The rules that explain why a Zab node acts, each with a citation of its source.
 
 use super::Epoch;
 use crate::model::declare::reasons;

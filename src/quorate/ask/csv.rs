@@ -1,11 +1,11 @@
-//! Writes cells of CSV that a spreadsheet shows as they are.
+//! Escapes CSV cells so that a spreadsheet displays them literally.
 
-/// A text in quotation marks. One that a spreadsheet would run as a formula gets a `'` in front.
+/// Wraps `text` in quotation marks, and prefixes it with `'` if a spreadsheet would run it as a formula.
 pub(crate) fn quoted(text: &str) -> String {
     format!("\"{}{}\"", if is_formula(text) { "'" } else { "" }, text.replace('"', "\"\""))
 }
 
-/// A number or a text, [`quoted`] only if it has to be.
+/// Formats a number or text as a CSV cell, which is [`quoted`] only if necessary.
 pub(crate) fn cell(text: &str) -> String {
     let is_number = text.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     // Some spreadsheets also separate cells at semicolons and tabs.

@@ -1,10 +1,10 @@
-//! A record of a trace as a JSON object: its facts by name, and a line for people.
+//! Converts a trace record to a JSON object with named fields and a human-readable line.
 
 use crate::model::{Arg, ArgKind, Command, Fact, Lang, NodeId, Span, Spec, shown};
 use crate::sim::{Detail, MessageName, Record, Trace};
 use serde_json::{Map, Value, json};
 
-/// All records of a trace, in order.
+/// Converts all records of a trace to JSON, in order.
 pub(super) fn all<'a>(trace: &'a Trace, spec: &'a Spec, lang: Lang) -> impl Iterator<Item = Value> + 'a {
     let records = move |event| trace.event(event).iter().map(move |record| (event, record));
     (1..=trace.events())
@@ -79,7 +79,7 @@ pub(super) fn object(trace: &Trace, event: u32, record: &Record, spec: &Spec, la
     object
 }
 
-/// Adds a message, named as in scenarios.
+/// Adds the fields that identify a message, in the format that scenario files use.
 fn message(object: &mut Value, trace: &Trace, record: &Record, spec: &Spec) {
     object["peer"] = record.peer.to_string().into();
     let Some(MessageName { from, to, kind, nth, copy }) = trace.message(record, spec) else { return };
@@ -91,14 +91,14 @@ fn message(object: &mut Value, trace: &Trace, record: &Record, spec: &Spec) {
     }
 }
 
-/// Adds what a client asks for.
+/// Adds the ID and the operation of a client request.
 fn asked(object: &mut Value, command: Command) {
     object["request"] = command.request.to_string().into();
     object["op"] = command.op.to_string().into();
 }
 
 pub(super) fn args(names: &[(&str, ArgKind)], fact: &Fact, lang: Lang) -> Value {
-    // Collecting them would sort them first, which takes more code than all else here.
+    // `collect` would sort the arguments first, which generates more code than the rest of this module.
     let mut args = Map::new();
     for ((name, kind), packed) in names.iter().zip(fact.args) {
         args.insert((*name).to_owned(), word(*kind, packed, lang));
@@ -106,8 +106,8 @@ pub(super) fn args(names: &[(&str, ArgKind)], fact: &Fact, lang: Lang) -> Value 
     args.into()
 }
 
-/// A packed value as JSON: numbers and flags as such, "no node" and "no value" as null, everything else as it
-/// is shown to people.
+/// Converts a trace argument that is encoded as a `u32` to JSON. Numbers and flags keep their type, "no node" and
+/// "no value" become null, and everything else becomes its display text.
 fn word(kind: ArgKind, packed: u32, lang: Lang) -> Value {
     match kind {
         ArgKind::Number => packed.into(),

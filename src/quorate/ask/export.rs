@@ -1,4 +1,4 @@
-//! A trace as a file for other programs, written piece by piece.
+//! Exports a trace incrementally, in formats that other programs can read.
 
 use super::{csv, event};
 use crate::model::{ClientId, Lang, Spec};
@@ -6,10 +6,10 @@ use crate::sim::{Detail, Kind, Record, Trace};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// The form of the file.
+/// The file format of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// A line per event, in the arrow notation.
+    /// Plain text with one line per trace record, in which arrows show messages.
     Text,
     /// A JSON object per line.
     Json,
@@ -19,14 +19,13 @@ pub enum Format {
     ShiViz,
 }
 
-/// The columns of the table.
 const HEADS: &str = "ms,event,kind,node,peer,name,line\n";
 
-/// The regular expression with which ShiViz parses the log. It stands in the first line.
+/// The first line of a ShiViz log, which is the regular expression that ShiViz uses to parse the rest.
 const EXPRESSION: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 impl Format {
-    /// All formats with their names and the endings of their files.
+    /// All formats with their names and file extensions.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Text, "text", "txt"),
         (Self::Json, "json", "jsonl"),
@@ -35,7 +34,7 @@ impl Format {
     ];
 }
 
-/// A trace that is being written.
+/// A trace export in progress.
 #[derive(Debug)]
 pub struct Export {
     format: Format,
@@ -45,7 +44,7 @@ pub struct Export {
 }
 
 impl Export {
-    /// Begins to write a trace. The language is that of the sentences in JSON.
+    /// Starts an export. `lang` is the language of the explanations in the JSON format.
     #[must_use]
     pub fn new(format: Format, lang: Lang) -> Self {
         Self { format, lang, next: 0, clocks: Clocks::default() }
@@ -79,7 +78,7 @@ impl Export {
     }
 }
 
-/// A row of the table.
+/// Formats the trace record at `index` as a CSV row.
 fn row(trace: &Trace, place: usize, spec: &Spec) -> String {
     let record = &trace.records()[place];
     let name = match record.detail() {
@@ -104,19 +103,19 @@ fn row(trace: &Trace, place: usize, spec: &Spec) -> String {
     format!("{at},{event},{kind},{},{peer},{name},{line}", record.node)
 }
 
-/// A vector clock: how many events of each host are known, by the host's name.
+/// The number of known events of each host, keyed by host name.
 type Clock = BTreeMap<String, u32>;
 
 /// The vector clocks of all hosts.
 #[derive(Debug, Default)]
 struct Clocks {
     hosts: BTreeMap<String, Clock>,
-    /// The clocks of messages on their way, by the record of their sending.
+    /// The clocks of in-flight messages, keyed by the index of their send record.
     sent: BTreeMap<usize, Clock>,
 }
 
 impl Clocks {
-    /// Counts an event, and gives its host and clock as ShiViz reads them: `S1 {"S1":2,"S3":5}`.
+    /// Advances the clocks for an event, and returns its host and clock in ShiViz's format: `S1 {"S1":2,"S3":5}`.
     fn tick(&mut self, place: usize, record: &Record) -> String {
         let (kind, node) = (record.kind, record.node.to_string());
         let host = host(record);
@@ -128,7 +127,7 @@ impl Clocks {
             Kind::Fault | Kind::Change | Kind::Hand | Kind::Level => None,
         };
         let own = self.hosts.entry(host.clone()).or_default();
-        // Nobody learns anything from a message that is lost.
+        // A lost message does not pass on its sender's clock.
         merge(own, &learnt.filter(|_| kind != Kind::Vanish).unwrap_or_default());
         *own.entry(host.clone()).or_default() += 1;
         let clock = own.clone();
@@ -137,14 +136,14 @@ impl Clocks {
         if kind == Kind::Send {
             self.sent.insert(place, clock);
         } else if kind == Kind::Call {
-            // The node hears the client at once.
+            // The node receives the client's request in the same event.
             merge(self.hosts.entry(node).or_default(), &clock);
         }
         text
     }
 }
 
-/// The host of an event: a node, a client, or the world around them.
+/// Returns the ShiViz host of an event: a node, a client, or `world` for faults and configuration changes.
 fn host(record: &Record) -> String {
     let client = |id: ClientId| format!("c{}", id.0 + 1);
     match record.detail() {

@@ -1,4 +1,4 @@
-//! The search for a failure, its simplification, and the report of both.
+//! Searches for a counterexample, shrinks it and reports the result as JSON.
 
 use super::job::{Job, OF_CALLER, SLICE, Work, shard};
 use super::{Place, Wrong, choice, flag, lang, parse, simulated};
@@ -10,14 +10,14 @@ use serde_json::{Value, json};
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
-/// The number of schedules that are tried if no limit is given.
+/// The number of fault schedules that a counterexample search tries if no limit is given.
 const SCHEDULES: u64 = 20_000;
-/// The most schedules that a number in JavaScript counts exactly.
+/// The largest schedule count that a JavaScript number can represent exactly.
 const SCHEDULES_MAX: i64 = 1 << 53;
-/// The longest search in seconds, within the range of the clock.
+/// The maximum search time in seconds, chosen so that the clock cannot overflow.
 pub(crate) const SECONDS_MAX: f64 = 1e9;
 
-/// What is searched for, and for how long: the options of `quorate find`.
+/// The options of `quorate find`, which say what to search for and for how long.
 pub(crate) struct Query {
     pub seconds: Option<f64>,
     pub schedules: Option<u64>,
@@ -29,15 +29,15 @@ pub(crate) struct Query {
     pub lang: Lang,
 }
 
-/// A search, followed by the simplification of what it finds.
+/// A job that searches for a counterexample and then shrinks it.
 pub(crate) struct Finding {
     query: Query,
-    /// Tells whether reports belong to the same search.
+    /// A hash that identifies the reports that belong to the same search.
     fingerprint: u64,
-    /// The most schedules that are tried.
+    /// The maximum number of schedules to try.
     limit: Option<u64>,
     finder: Finder,
-    /// The time of the search, without the simplification.
+    /// The time spent searching, excluding shrinking.
     spent: Duration,
     stage: Stage,
 }
@@ -45,29 +45,31 @@ pub(crate) struct Finding {
 enum Stage {
     Searching,
     Shrinking(Box<Shrinker>),
-    /// A failure that is not simplified is run again, to count its notable events.
+    /// A counterexample that was not shrunk is being rerun to count its notable events.
     Replaying(Box<Found>, Box<dyn Cluster>),
-    /// The failure as it is reported, with its number of notable events.
+    /// The search has finished. Holds the counterexample, if any, and the number of notable events that lead up to
+    /// its violation.
     Done(Option<(Box<Found>, u32)>),
 }
 
-/// The names of the flaws that a search can enable.
+/// Returns the IDs of the flaws that a search can enable.
 pub(crate) fn flaws(scenario: &Scenario) -> Vec<&'static str> {
     scenario.spec().flaws.iter().map(|flaw| flaw.id).collect()
 }
 
-/// The names of the properties whose violation a search can look for.
+/// Returns the IDs of the properties that a search can try to violate.
 pub(crate) fn properties(scenario: &Scenario) -> Vec<&'static str> {
     let words = scenario.entry.words().into_iter();
     words.filter(|(kind, _)| *kind == PropertyKind::Always).map(|(_, word)| word.id).collect()
 }
 
-/// Begins a search for a schedule that makes a scenario violate a property. The options and the answer are those of
-/// `quorate find`: `seconds`, `schedules`, `shard`, `seed`, `flaws`, `property`, `promised`, `shrink` and `lang`.
-/// Its progress has the schedules `tried`, their limit `schedules`, and whether it is `simplifying`.
+/// Starts a search for a schedule that makes a scenario violate a property. The result and the options are the same
+/// as for `quorate find`: `seconds`, `schedules`, `shard`, `seed`, `flaws`, `property`, `promised`, `shrink` and
+/// `lang`. The job's progress reports the number of schedules `tried`, the limit `schedules`, and whether it is
+/// `simplifying`.
 ///
 /// # Errors
-/// If the text is no scenario, or an option is unknown or has a wrong value.
+/// Fails if the text is not a scenario, or if an option is unknown or invalid.
 pub fn find(text: &str, options: &str) -> Result<Job, Wrong> {
     let (mut scenario, _) = simulated(text)?;
     let options = parse(options)?;
@@ -113,8 +115,8 @@ impl Finding {
         Self { query, fingerprint, limit, finder, spent: Duration::ZERO, stage: Stage::Searching }
     }
 
-    /// Searches for about this much work, and returns whether the search goes on. `elapsed` reads the time since
-    /// it began.
+    /// Searches for about `work` units of work, and returns whether the search is still running. `elapsed` returns
+    /// the time since the search began.
     pub(crate) fn search(&mut self, work: u32, elapsed: impl FnOnce() -> Duration) -> bool {
         let is_running = self.finder.advance(work) == Search::Running;
         self.spent = elapsed();
@@ -129,7 +131,7 @@ impl Finding {
         false
     }
 
-    /// After the search, prepares its failure for the report, for about this much work. Returns whether that goes on.
+    /// Shrinks or replays the counterexample for about `work` units of work. Returns `false` if nothing was left to do.
     pub(crate) fn simplify(&mut self, work: u32) -> bool {
         let Some(first) = self.finder.found() else { return false };
         match &mut self.stage {
@@ -156,7 +158,7 @@ impl Finding {
         true
     }
 
-    /// Makes [`Self::simplify`] end with the simplest failure so far.
+    /// Makes [`Self::simplify`] finish with the smallest counterexample found so far.
     #[cfg(feature = "cli")]
     pub(crate) const fn stop_shrinking(&mut self) {
         self.query.shrink = false;
@@ -167,7 +169,7 @@ impl Finding {
         &self.finder
     }
 
-    /// The failure as it is reported, with its number of notable events.
+    /// Returns the counterexample to report, with its number of notable events.
     pub(crate) fn failure(&self) -> Option<(&Found, u32)> {
         let Stage::Done(Some((found, interesting))) = &self.stage else { return None };
         Some((found, *interesting))

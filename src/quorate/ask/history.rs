@@ -1,4 +1,4 @@
-//! The verdict on a history, as JSON.
+//! Checks a client history for linearizability and reports the verdict as JSON.
 
 use super::{Place, Wrong, choice, lang, parse};
 use crate::check::linear::{Checked, Failure, Names, Verdict, deed};
@@ -6,14 +6,14 @@ use crate::history::{self, Findings, Format, History, Options};
 use crate::model::Lang;
 use serde_json::{Value, json};
 
-/// The most operations that are listed as contradicting each other; those that were called last are kept.
+/// The maximum number of conflicting operations to list. The most recently invoked operations are kept.
 const UNORDERED_MAX: usize = 1_000;
 
 /// Checks whether a history of clients is linearizable: see [`findings`]. Options: the `format` of the text,
 /// the `model` of the object that the clients used, its `initial` value, and `lang`.
 ///
 /// # Errors
-/// If the text is not a history, or an option is unknown or has a wrong value.
+/// Fails if the text is not a history, or if an option is unknown or invalid.
 pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
     let given = parse(options)?;
     let fields = Place::named("options", &given).fields(&["format", "model", "initial", "lang"])?;
@@ -31,15 +31,15 @@ pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
     Ok(findings(&history, &history.examine(history.budget()), lang))
 }
 
-/// The verdict on a history. If it is not linearizable, also the operations that cannot be ordered, and a
-/// sentence that says why. [`findings`] also knows the other keys that fail.
+/// Returns the verdict on a history as JSON. If the history is not linearizable, the result includes the operations
+/// that cannot be ordered and an explanation. Use [`findings`] to report the other failing keys too.
 #[must_use]
 pub fn verdict(history: &History, checked: &Checked, lang: Lang) -> Value {
     findings(history, &checked.clone().into(), lang)
 }
 
-/// The verdict on a history, and what it assumes. If the history is not linearizable, also the first wrong
-/// answer of each key, the operations that cannot be ordered, and a sentence that says why.
+/// Returns the verdict on a history, and its assumptions, as JSON. If the history is not linearizable, the result
+/// includes the first wrong response for each key, the operations that cannot be ordered and an explanation.
 #[must_use]
 pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     let checked = &findings.checked;

@@ -1,4 +1,4 @@
-//! Long work that its caller carries out in slices.
+//! Long-running jobs that the caller advances in short time slices.
 
 use super::Wrong;
 use crate::scenario::{Fields, Refusal, Words};
@@ -6,13 +6,14 @@ use crate::search::Shard;
 use serde_json::Value;
 use std::time::Duration;
 
-/// The work of one slice, in the unit of [`crate::sim::Cluster::advance`]: a few ms.
+/// The amount of work in one time slice of a few ms, in the units of [`crate::sim::Cluster::advance`].
 pub(super) const SLICE: u32 = 2_000;
 
-/// The options that belong to whoever calls [`Job::advance`]. They are accepted, and have no effect here.
+/// The names of the job options for cancellation and progress callbacks. The caller of [`Job::advance`] handles
+/// them, so jobs accept and ignore them.
 pub(super) const OF_CALLER: [&str; 2] = ["signal", "onProgress"];
 
-/// What a [`Job`] needs of a kind of work.
+/// The interface that each kind of [`Job`] implements.
 pub(super) trait Work {
     fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong>;
     fn progress(&self) -> Value;
@@ -38,34 +39,34 @@ impl Job {
     /// time has `elapsed` since the job began.
     ///
     /// # Errors
-    /// If values of a sweep that fit alone do not fit together.
+    /// Fails if a sweep's values are valid individually but not in combination.
     pub fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong> {
         self.0.advance(elapsed)
     }
 
-    /// How far the work has come, as an object.
+    /// Returns the job's progress as a JSON object.
     #[must_use]
     pub fn progress(&self) -> Value {
         self.0.progress()
     }
 
-    /// The result of the work that was done.
+    /// Returns the result of the work done so far.
     #[must_use]
     pub fn answer(self) -> Value {
         self.0.answer()
     }
 }
 
-/// How a shard is written, worded to follow "should be".
+/// A description of the shard syntax, which follows "should be" in error messages.
 pub(crate) const SHARD_FORM: &str = "I/N, with I from 0 to N - 1 and N up to 4294967296, such as 0/4";
 
-/// Reads a shard, `I/N`.
+/// Parses a shard written as `I/N`.
 pub(crate) fn parse_shard(text: &str) -> Option<Shard> {
     let (index, of) = text.split_once('/')?;
     Shard::new(index.parse().ok()?, of.parse().ok()?)
 }
 
-/// Reads the option `shard`; the whole by default.
+/// Reads the option `shard`, which defaults to the whole job.
 pub(super) fn shard(options: &Fields<'_>) -> Result<Shard, Refusal> {
     let Some(place) = options.get("shard") else { return Ok(Shard::WHOLE) };
     parse_shard(place.word()).ok_or_else(|| place.refuse(Words::each(|_| SHARD_FORM.to_owned())))

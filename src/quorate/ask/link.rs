@@ -1,14 +1,15 @@
-//! The link that opens a scenario in the page.
+//! Builds the link that opens a scenario in the playground.
 
 use super::{Place, Wrong, parse, simulated, time};
 use crate::model::Time;
 use crate::scenario::{DURATION_MAX, LINK_MAX, Scenario, to_link};
 
-/// The link for a text that [`scenario`](super::scenario()) reads. Options: `at`, the time in ms at which the run
-/// opens, by default that of a given link; and `base`, the address of the page, without which the link begins at `#`.
+/// Returns the share link for any text that [`scenario`](super::scenario()) accepts. The option `at` is the time in
+/// ms at which the run opens. If the text is a link, `at` defaults to that link's time. The option `base` is the
+/// URL of the playground. Without it, the link starts at `#`.
 ///
 /// # Errors
-/// If the text is no scenario, or an option is unknown or has a wrong value.
+/// Fails if the text is not a scenario, or if an option is unknown or invalid.
 pub fn link(text: &str, options: &str) -> Result<String, Wrong> {
     let (scenario, linked) = simulated(text)?;
     let options = parse(options)?;
@@ -18,7 +19,7 @@ pub fn link(text: &str, options: &str) -> Result<String, Wrong> {
     Ok(address(base.unwrap_or_default(), &scenario, at.or(linked)))
 }
 
-/// The address of a page, with the scenario in place of its fragment.
+/// Returns the URL `base` with its fragment replaced by the encoded scenario.
 pub(crate) fn address(base: &str, scenario: &Scenario, at: Option<Time>) -> String {
     format!("{}{}", base.split('#').next().unwrap_or_default(), to_link(scenario, at))
 }

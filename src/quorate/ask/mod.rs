@@ -1,7 +1,7 @@
-//! Questions of programs, and the answers as JSON.
+//! The JSON API shared by the CLI and the npm package.
 //!
-//! The command line prints the answers; the JavaScript package (`src/js`) takes the questions as strings and
-//! returns the answers as objects.
+//! The CLI prints the results. The npm package (`src/js`) passes requests as strings and returns the results as
+//! objects.
 //!
 //! ```
 //! use quorate::ask;
@@ -48,20 +48,21 @@ use crate::sim::{Cluster, Progress};
 use crate::survive::{from_json, from_link};
 use serde_json::{Map, Value, json};
 
-/// Events computed per call of `advance`.
+/// The number of simulation events to compute in each call to a run's `advance` method.
 const SLICE: u32 = 10_000;
 
-/// The reason that a question cannot be answered.
+/// An error returned by the JSON API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wrong {
-    /// The place in the question: `faults[0].until`, `weighted.votes[2]`; empty for the whole.
+    /// The path of the invalid field, such as `faults[0].until` or `weighted.votes[2]`. Empty if the error concerns
+    /// the whole input.
     pub path: String,
-    /// The mistake, in a sentence.
+    /// The error message.
     pub sentence: String,
 }
 
 impl Wrong {
-    /// A mistake in a history or a recording.
+    /// Converts an error from parsing a history or a recording.
     fn of_line(bad: &BadHistory, lang: Lang) -> Self {
         Self {
             path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
@@ -102,30 +103,31 @@ fn flag(options: &Fields<'_>, name: &str) -> Result<Option<bool>, Refusal> {
     options.get(name).map(|place| place.flag()).transpose()
 }
 
-/// Reads a moment in ms, up to `end`.
+/// Reads a time in ms, which must not exceed `end`.
 fn moment(place: &Place<'_>, end: Span) -> Result<Time, Refusal> {
     place.span(Span(0), end).map(|since_start| Time(since_start.0))
 }
 
-/// Reads an option that is a [`moment`]; `None` if it is not given.
+/// Reads an option that is a time in ms, or returns `None` if it is absent.
 fn time(options: &Fields<'_>, name: &str, end: Span) -> Result<Option<Time>, Refusal> {
     options.get(name).map(|place| moment(&place, end)).transpose()
 }
 
-/// Reads the language for texts in the answer; English by default.
+/// Reads the language for the result's text, which defaults to English.
 fn lang(options: &Fields<'_>) -> Result<Lang, Refusal> {
     Ok(choice(options, "lang", Lang::CODES)?.map(|place| Lang::ALL[place]).unwrap_or_default())
 }
 
-/// Reads a scenario from a text: a document, a link, or a name in the gallery.
+/// Reads a scenario from a JSON document, a link or the name of a gallery scenario.
 ///
 /// # Errors
-/// If the text is none of these.
+/// Fails if the text is none of these.
 pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
     opened(text).map(|(scenario, _)| scenario)
 }
 
-/// Like [`opened`], for what cannot be done with a recording, and says so.
+/// Like [`parse_scenario_and_time`], but if the text is a recording, the error explains that the operation does not
+/// support recordings.
 fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     opened(text).map_err(|wrong| match recording::is_recording(text) {
         true => Wrong {
@@ -137,10 +139,10 @@ fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     })
 }
 
-/// Like [`scenario`], with the moment if the text is a link that names one.
+/// Like [`scenario`], but also returns the time if the text is a link that specifies one.
 fn opened(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     let text = text.trim_start_matches('\u{feff}');
-    // A link has no brace or space before its fragment, as a document with a `#` in it has.
+    // Unlike a JSON document that contains a `#`, a link has no brace or space before the `#`.
     let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']));
     let fragment = fragment_of(text).filter(|fragment| is_address && !fragment.starts_with(' '));
     let found = match fragment {
@@ -158,9 +160,9 @@ fn opened(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
 
 /// A scenario's run, computed to its end.
 pub struct Run {
-    /// The computed run.
+    /// The simulated cluster after the run, with its trace and check results.
     pub cluster: Box<dyn Cluster>,
-    /// Whether it stopped before its end because it grew too large.
+    /// Whether the run stopped early because it grew too large.
     pub cut_short: bool,
 }
 
@@ -178,24 +180,24 @@ impl Run {
         }
     }
 
-    /// The fingerprint of the trace. Equal runs have the same one on every machine.
+    /// Returns the hash of the trace. Equal runs have the same hash on every machine.
     #[must_use]
     pub fn digest(&self) -> String {
         format!("{:016x}", self.cluster.trace().digest())
     }
 
-    /// Each record of the trace as an object. All have `at` (ms), `event` (counted from 1), `kind`, `node`
-    /// and `line`; other fields depend on the kind.
+    /// Returns each trace record as a JSON object. All objects have `at` (ms), `event` (counted from 1), `kind`,
+    /// `node` and `line`. The other fields depend on the kind.
     pub fn events(&self, lang: Lang) -> impl Iterator<Item = Value> {
         event::all(self.cluster.trace(), self.cluster.spec(), lang)
     }
 }
 
-/// Runs a scenario. Options: another `seed`, another end with `until` (ms), and `lang`, the language of the
-/// events, which is returned as well.
+/// Runs a scenario. The options `seed` and `until` (ms) override its seed and duration. The option `lang` selects
+/// the language of the events, and is returned with the run.
 ///
 /// # Errors
-/// If an option is unknown or has a wrong value.
+/// Fails if an option is unknown or invalid.
 pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), Wrong> {
     let options = parse(options)?;
     let options = Place::named("options", &options).fields(&["seed", "until", "lang"])?;
@@ -209,7 +211,8 @@ pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), Wrong> {
     Ok((Run::of(&scenario), lang))
 }
 
-/// Checks the claims and the story of a scenario, and then lists its warnings. Texts are in both languages.
+/// Runs a scenario and checks its claims (assertions about the run) and its narrated story. Returns the results and
+/// the scenario's warnings as JSON, in English and Chinese.
 #[must_use]
 pub fn verify(scenario: &Scenario) -> Value {
     let kept = replay(scenario);
@@ -221,7 +224,7 @@ pub fn verify(scenario: &Scenario) -> Value {
 /// Analyses a quorum system: see [`crate::quorum::spec`]. Unknown fields are listed under `ignored`.
 ///
 /// # Errors
-/// If the text is not a quorum system, or one that is too large to analyse.
+/// Fails if the text is not a quorum system, or if the system is too large to analyse.
 pub fn quorum(system: &str) -> Result<Value, Wrong> {
     let (row, ignored) = quorum_row(system)?;
     let mut report = row.report()?;
@@ -231,15 +234,15 @@ pub fn quorum(system: &str) -> Result<Value, Wrong> {
     Ok(report)
 }
 
-/// Says what a real cluster survives: see [`crate::survive::answer`].
+/// Reports which failures a real cluster survives. See [`crate::survive::answer`].
 ///
 /// # Errors
-/// If the text is no cluster, or an option is unknown or has a wrong value.
+/// Fails if the text does not describe a cluster, or if an option is unknown or invalid.
 pub fn survive(cluster: &str, options: &str) -> Result<Value, Wrong> {
     Ok(crate::survive::answer(cluster, options)?)
 }
 
-/// Reads a question about a quorum system, and lists its fields that have no effect.
+/// Parses a query about a quorum system. Also returns the names of the ignored fields.
 pub(crate) fn quorum_row(text: &str) -> Result<(Question, Vec<String>), SpecError> {
     let text = text.trim_start_matches('\u{feff}');
     let value = serde_json::from_str(text).map_err(|error| {
@@ -252,11 +255,11 @@ pub(crate) fn quorum_row(text: &str) -> Result<(Question, Vec<String>), SpecErro
     Ok((Question::parse(text)?, spec::ignored(&value)))
 }
 
-/// Runs a scenario's conditions under several protocols and gives the [`figures`] of each. Option:
-/// `protocols`, a list of names; all by default.
+/// Runs a scenario with several protocols and returns the metrics ([`figures`]) of each run. The option `protocols`
+/// is a list of names, and defaults to all comparable protocols.
 ///
 /// # Errors
-/// If the option is unknown or has a wrong value.
+/// Fails if an option is unknown or invalid.
 pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, Wrong> {
     let options = parse(options)?;
     let options = Place::named("options", &options).fields(&["protocols"])?;
@@ -272,7 +275,8 @@ pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, Wrong> {
     Ok(comparison_rows(&comparison).collect())
 }
 
-/// The finished rows of a comparison: the [`figures`] of each, with its `outcome`, `outages`, `first_try` and `timed_out`.
+/// Returns a JSON row for each finished run of a comparison, with its metrics ([`figures`]), `outcome`, `outages`,
+/// `first_try` and `timed_out`.
 pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = Value> {
     comparison.finished().map(|(id, own, outcome, availability)| {
         let mut row = figures(id, own);
@@ -284,7 +288,7 @@ pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = V
     })
 }
 
-/// The figures of a run by their names, with its `protocol`.
+/// Returns the metrics of a run, and its `protocol`, as a JSON object.
 #[must_use]
 pub fn figures(protocol: &str, figures: &Figures) -> Value {
     let mut all = Map::from_iter([("protocol".to_owned(), json!(protocol))]);

@@ -1,4 +1,4 @@
-//! A moment of a run, a part of it, its story or a figure as an SVG picture.
+//! Renders a run as SVG: a still image, an animation, its story or a figure.
 
 use super::{Place, Run, Wrong, lang, opened, parse, time};
 use crate::draw::{Excerpt, Picture, Show, Theme};
@@ -10,13 +10,15 @@ use crate::sim::Moment;
 use crate::survive::lacks_run;
 use crate::view::sequence::unknown_kind;
 
-/// The width of a picture in pixels: the least, the default and the most.
+/// The minimum, default and maximum width of an image in pixels.
 pub(crate) const WIDTH_MIN: u16 = 240;
 pub(crate) const WIDTH_USUAL: u16 = 800;
 pub(crate) const WIDTH_MAX: u16 = 4_000;
-/// The most characters in the option `vary`.
+/// The maximum length in characters of the render option `vary`, which lists the parameter values of an interactive
+/// figure.
 const VARY_MAX: usize = 4_000;
-/// The most characters in the option `hide`.
+/// The maximum length in characters of the render option `hide`, which lists the message types to omit from a
+/// sequence diagram.
 const HIDE_MAX: usize = 1_000;
 
 const SHOWS: [(&str, Show); 4] =
@@ -26,25 +28,25 @@ const GROUNDS: [(&str, bool); 2] = [("own", true), ("none", false)];
 
 /// The part of a run that a picture shows.
 pub(crate) struct Shot<'a> {
-    /// The moment; of an animation, the one for readers who prefer reduced motion.
+    /// The time to show. For an animation, this is the frame shown to readers who prefer reduced motion.
     pub at: Option<Time>,
-    /// The moment that the scenario's link names.
+    /// The time specified in the scenario's link.
     pub linked: Option<Time>,
     /// The start and the end of an animation.
     pub film: Option<(Time, Time)>,
-    /// The view of a still picture; `None`: the one that the story chooses.
+    /// The kind of diagram to draw in a still image, or `None` to let the scenario's story choose.
     pub view: Option<View>,
-    /// The part of the run in a sequence diagram.
+    /// The start time and the hidden message types of a sequence diagram.
     pub excerpt: Excerpt<'a>,
 }
 
 impl Shot<'_> {
-    /// The view that was asked for. Choosing a part of the run asks for the sequence diagram.
+    /// Returns the requested view. Selecting an excerpt of the run implies the sequence diagram.
     fn view(&self) -> Option<View> {
         self.view.or((self.excerpt != Excerpt::default()).then_some(View::Sequence))
     }
 
-    /// Checks the options `since` and `hide`. Returns the name of the wrong one, and a sentence.
+    /// Validates the options `since` and `hide`. The error holds the name of the invalid option and a message.
     pub(crate) fn check(&self, scenario: &Scenario) -> Result<(), (&'static str, Words)> {
         let Excerpt { since, hide } = self.excerpt;
         if self.excerpt != Excerpt::default() && self.view() != Some(View::Sequence) {
@@ -67,7 +69,8 @@ impl Shot<'_> {
         }
     }
 
-    /// Runs the scenario and draws it. `None` if the animation is empty, or `at` is outside it.
+    /// Runs the scenario and draws it as a still image or an animation. Returns `None` if the animation's time
+    /// range is empty or does not contain `at`.
     pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
         let mut run = Run::of(scenario).cluster;
         let Some((from, until)) = self.film else {
@@ -86,7 +89,8 @@ impl Shot<'_> {
         })
     }
 
-    /// Draws the poster of the figure with this attribute `vary`.
+    /// Draws the initial state of an interactive figure as SVG. `vary` specifies the scenario parameter that the
+    /// figure lets readers change.
     pub(crate) fn figure(&self, picture: &Picture, scenario: &Scenario, vary: &str) -> Result<String, Words> {
         let view = self.view().unwrap_or(View::Scene);
         let figure = Figure::new(scenario, vary, view)?.with_moment(self.at.or(self.linked));
@@ -104,7 +108,8 @@ impl Shot<'_> {
     }
 }
 
-/// Runs the scenario and draws its story, as a loop or as panels.
+/// Runs the scenario and draws its narrated story as SVG: as still panels if `has_panels` is set, and otherwise as
+/// a looping animation.
 pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) -> Result<String, Words> {
     if scenario.story.is_empty() {
         return Err(words!("This scenario has no story to draw. Add a `story` with at least one step."));
@@ -120,7 +125,7 @@ pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) ->
 /// `quorate render`: `at`, `since`, `from` and `to` in ms, `story`, `panels`, `vary`, `show`, `view`, `hide`, `theme`, `ground`, `width` and `lang`.
 ///
 /// # Errors
-/// If the text has no run, or an option is unknown or has a wrong value.
+/// Returns an error if the text does not describe a run, or if an option is unknown or has an invalid value.
 pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let (scenario, linked) = played(text)?;
     let options = parse(options)?;
@@ -174,7 +179,7 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     })
 }
 
-/// Reads a scenario that has a run, or a recording.
+/// Parses a runnable scenario or a recording. Also returns the time that a link points to, if any.
 fn played(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     if recording::is_recording(text) {
         let recorded = recording::read(text.as_bytes()).map_err(|bad| Wrong::of_line(&bad, Lang::En))?;
@@ -187,7 +192,7 @@ fn played(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     }
 }
 
-/// Reads the two ends of an animation, which come together and without a `view`.
+/// Reads the `from` and `to` times of an animation. They must be given together, and without `view`, `since` or `hide`.
 fn film(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<(Time, Time)>, Refusal> {
     if !options.has("from") && !options.has("to") {
         return Ok(None);

@@ -1,4 +1,4 @@
-//! The rounds of a run as JSON objects.
+//! Converts the message rounds of a run to JSON objects.
 
 use crate::model::Fact;
 use crate::model::rounds::Needs;
@@ -18,7 +18,7 @@ impl<T: Serialize> Serialize for Ordered<T> {
     }
 }
 
-/// A round as it is printed. `docs/book/en/reference/rounds.md` describes the fields.
+/// The JSON representation of a round. `docs/book/en/reference/rounds.md` describes the fields.
 #[derive(serde::Serialize)]
 struct Line {
     at: f64,
@@ -40,13 +40,13 @@ struct Line {
     lost_replies: Vec<String>,
 }
 
-/// One line of JSON for each round of a finished run, in the order of their start.
+/// Returns one line of JSON for each round of a finished run, ordered by start time.
 pub(crate) fn lines(run: &dyn Cluster) -> impl Iterator<Item = String> {
     let rounds = Rounds::of(run, 0..usize::MAX);
     let mut order: Vec<usize> = (0..rounds.rounds.len()).collect();
     order.sort_by_key(|place| rounds.rounds[*place].start);
     order.into_iter().map(move |place| {
-        // A line holds only numbers, texts and lists of them.
+        // Serialisation cannot fail, because a round holds only numbers, strings and collections of them.
         serde_json::to_string(&line(&rounds, &rounds.rounds[place], run)).unwrap_or_default()
     })
 }

@@ -1,4 +1,4 @@
-//! A sweep with options in place of the document's own, and its result as JSON.
+//! Runs a parameter sweep, with options that override the scenario file's, and reports the result as JSON.
 
 use super::job::{Job, OF_CALLER, SLICE, Work, shard};
 use super::{Place, Wrong, flag, parse, simulated};
@@ -15,25 +15,25 @@ use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// The most rows, or lines, of an answer. All of it has to fit into the memory of wasm.
+/// The maximum number of rows or lines in a result, which must fit into wasm memory.
 const ENTRIES_MAX: u64 = 100_000;
 
-/// The published figures for each combination of values.
+/// The published reference measurements for each combination of parameter values.
 pub(crate) type Published = Vec<Vec<(Measure, f64)>>;
 
-/// What replaces the `sweep` of a document, and its claims: the options of `quorate sweep`.
+/// The options of `quorate sweep`, which override the `sweep` and the claims of a scenario file.
 pub(crate) struct Overrides {
     pub vary: Vec<Axis>,
     pub draw: Vec<Drawn>,
     pub seeds: Option<u64>,
     pub clock: Option<Clock>,
     pub claims: Vec<Claim>,
-    /// Whether published figures can stand beside the result. A shard may lack some combinations of values.
+    /// Whether the result can be compared with published measurements. A shard may lack some combinations of values.
     pub is_comparable: bool,
 }
 
 impl Overrides {
-    /// The sweep, and the published figures if they are still about it.
+    /// Builds the sweep. Also returns the published measurements, unless the overrides make them inapplicable.
     pub(crate) fn apply(self, scenario: &Scenario) -> Result<(Sweep, Published), Refusal> {
         let Self { vary, draw, seeds, clock, claims, is_comparable } = self;
         let mut series = scenario.sweep.as_deref().cloned().unwrap_or_default();
@@ -51,7 +51,7 @@ impl Overrides {
         } else {
             Sweep::of(scenario, &series)?
         };
-        // The claims of a document without a sweep are about its own run only.
+        // If the scenario has no sweep, its claims apply only to its own run.
         let claims =
             if claims.is_empty() && scenario.sweep.is_some() { scenario.claims.clone() } else { claims };
         Ok((sweep.claiming(claims)?, series.published))
@@ -63,16 +63,16 @@ impl Overrides {
 pub(crate) struct Line {
     #[serde(flatten)]
     pub sample: Sample,
-    /// `None` in a line of an earlier release.
+    /// The run's availability metrics, or `None` if this JSON line was written by an earlier release.
     #[serde(flatten)]
     availability: Option<Availability>,
-    /// The nodes that are left behind.
+    /// The names of the nodes that failed to catch up with the rest of the cluster.
     #[serde(default)]
     pub behind: Vec<String>,
-    /// The checks that do not apply.
+    /// The property checks that were skipped in this run, each with the reason.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unchecked: Vec<Unchecked>,
-    /// The number of runs in all shards together.
+    /// The total number of runs in the sweep, across all its shards.
     #[serde(default)]
     pub of: u64,
 }
@@ -104,14 +104,15 @@ impl Unchecked {
     }
 }
 
-/// Begins to run a scenario with many values of its fields. The options are those of `quorate sweep`: `vary` and
-/// `draw`, written as in a document's `sweep`; `seeds`, `from`, `to`, `claims`, `shard` and `lines`.
+/// Starts a sweep, which runs a scenario with many values of its fields. The options are the same as for
+/// `quorate sweep`: `vary`, `draw`, `seeds`, `from`, `to`, `claims`, `shard` and `lines`. `vary` and `draw` are
+/// written as in a scenario file's `sweep`.
 ///
-/// The answer has `rows`, one for each combination of values; whether a claim is `broken`; and on request `lines`,
-/// one for each run. Its progress has the number of `runs`, and how many are `done`.
+/// The result contains `rows` (one for each combination of values), `broken` (whether a claim failed) and, on
+/// request, `lines` (one for each run). The job's progress reports the number of `runs` and how many are `done`.
 ///
 /// # Errors
-/// If the text is no scenario, an option is unknown or has a wrong value, or a value does not fit its field.
+/// Fails if the text is not a scenario, an option is unknown or invalid, or a value is invalid for its field.
 pub fn sweep(text: &str, options: &str) -> Result<Job, Wrong> {
     let (scenario, _) = simulated(text)?;
     let options = parse(options)?;
@@ -153,7 +154,7 @@ pub fn sweep(text: &str, options: &str) -> Result<Job, Wrong> {
     })))
 }
 
-/// Reads an object of paths, each with a list of values or with the text that the command takes after `=`.
+/// Reads an option that maps each field path to a list of values, or to the text that the CLI accepts after `=`.
 fn varied<T>(options: &Fields<'_>, name: &str, read: fn(&str) -> Result<T, Words>) -> Result<Vec<T>, Wrong> {
     let Some(place) = options.get(name) else { return Ok(Vec::new()) };
     let Some(paths) = place.value().and_then(Value::as_object).filter(|paths| paths.len() <= PATHS_MAX)
@@ -196,7 +197,7 @@ fn claim(place: &Place<'_>, scenario: &Scenario) -> Result<Claim, Refusal> {
     })
 }
 
-/// A sweep in progress. It keeps the sums of the runs, and the runs themselves only on request.
+/// A sweep in progress. It aggregates the results, and keeps those of individual runs only on request.
 struct Sweeping {
     sweep: Sweep,
     published: Published,
@@ -204,9 +205,9 @@ struct Sweeping {
     done: u64,
     running: Option<Running>,
     groups: Groups,
-    /// The number of runs that leave nodes behind, by the [`key`] of their values.
+    /// The number of runs with lagging nodes, indexed by the [`key`] of their parameter values.
     behind: BTreeMap<String, u64>,
-    /// The checks that do not apply to some run.
+    /// The property checks that were skipped in at least one run of the sweep.
     unchecked: BTreeSet<Unchecked>,
     lines: Option<Vec<Value>>,
 }

@@ -1,4 +1,4 @@
-//! Puts a round into words: what became of the missing votes, and what the asker did.
+//! Describes a voting round in words: what happened to the missing votes, and how the requester reacted.
 
 use super::bar::Shown;
 use super::run::{Reading, Run, at_ms, during, ends_before, joined, nodes};
@@ -10,26 +10,27 @@ use crate::rounds::{Count, Round, RoundResult, Tally};
 use crate::scenario::{Words, words};
 use crate::sim::{FaultSpec, FaultType, Kind};
 
-/// The most obstacles that one sentence names.
+/// The maximum number of reasons for missing votes that one sentence lists.
 const OBSTACLES_MAX: usize = 3;
 /// The number of sentences that an explanation keeps when another sentence is added, so that it fits in a caption.
 pub(super) const LEAD_SENTENCES: usize = 2;
 /// The number of round trips after which a silent voter is no longer expected to reply.
 const OVERDUE_ROUND_TRIPS: u64 = 3;
 
-/// An explanation that is being put together.
+/// A partly built explanation of why something happened in a run: its sentences, the blamed faults and the deciding
+/// voting round.
 #[derive(Default)]
 pub(super) struct Account {
-    /// Its sentences, without capitals and full stops.
+    /// The sentences of the explanation, without initial capitals or full stops.
     pub clauses: Vec<Words>,
-    /// The one of them that says why a round of an outage fails.
+    /// The sentence that says why a round fails during an outage.
     pub failure: Option<Words>,
-    /// The faults that they blame for what decides.
+    /// The faults that the explanation blames for the deciding event.
     pub faults: Vec<FaultSpec>,
     pub round: Option<Shown>,
-    /// The node whose timeout they tell.
+    /// The node whose timeout the explanation mentions.
     pub timed_out: Option<NodeId>,
-    /// The first sentence that is about the original run.
+    /// The index of the first sentence that describes the run before the user's edit, if there is such a sentence.
     pub original_from: Option<usize>,
 }
 
@@ -53,7 +54,7 @@ impl Account {
         self
     }
 
-    /// Appends the sentences of another account. The first one that has a round or a fault is what decides.
+    /// Appends the sentences of `other`, and adopts its deciding round and blamed faults if `self` has neither.
     pub(super) fn and(mut self, other: Option<Self>) -> Self {
         let Some(other) = other else { return self };
         if self.round.is_none() && self.faults.is_empty() {
@@ -65,7 +66,8 @@ impl Account {
         other.clauses.into_iter().map(Some).fold(self, Self::then)
     }
 
-    /// Puts the sentences of another account first. This one still decides.
+    /// Prepends the sentences of `other`. The deciding round and blamed faults still come from `self`, unless it
+    /// has no sentences.
     pub(super) fn after(self, other: Self) -> Self {
         match self.clauses.is_empty() {
             true => other,
@@ -73,7 +75,7 @@ impl Account {
         }
     }
 
-    /// Adds what a node of the edited run concludes, before what is said about the original.
+    /// Inserts a sentence on what a node concludes in the edited run, before the sentences about the original run.
     pub(super) fn concluding(mut self, clause: Option<Words>) -> Self {
         let before = self.clauses.split_off(self.own_clauses().len());
         let mut all = self.then(clause);
@@ -81,7 +83,7 @@ impl Account {
         before.into_iter().map(Some).fold(all, Self::then)
     }
 
-    /// Whether it names a fault, with its times.
+    /// Returns whether the explanation blames `fault` or mentions its time range.
     pub(super) fn names(&self, fault: &FaultSpec) -> bool {
         self.faults.contains(fault) || self.quotes(&during(Words::default(), fault))
     }
@@ -90,30 +92,29 @@ impl Account {
         self.clauses.iter().any(|clause| clause.en.contains(&words.en))
     }
 
-    /// Whether a sentence about the edited run has this time.
+    /// Returns whether a sentence about the edited run mentions the time `at`.
     pub(super) fn tells(&self, at: Time) -> bool {
         let time = format!(" {} ms", at_ms(at));
         self.own_clauses().iter().any(|clause| clause.en.contains(&time))
     }
 
-    /// The sentences about the edited run.
     pub(super) fn own_clauses(&self) -> &[Words] {
         &self.clauses[..self.original_from.unwrap_or(usize::MAX).min(self.clauses.len())]
     }
 
-    /// Keeps the first sentences.
+    /// Keeps only the first `count` sentences.
     pub(super) fn first(mut self, count: usize) -> Self {
         self.clauses.truncate(count);
         self
     }
 
-    /// Keeps the sentences about the edited run, unless there are none.
+    /// Removes the sentences about the original run, unless no other sentence would remain.
     pub(super) fn without_original(mut self) -> Self {
         let count = self.original_from.take_if(|index| *index > 0).unwrap_or(usize::MAX);
         self.first(count)
     }
 
-    /// Says that it is about the original run.
+    /// Prefixes each sentence to say that it describes the original run.
     pub(super) fn of_original(mut self) -> Self {
         for (index, clause) in self.clauses.iter_mut().enumerate() {
             *clause = match index {
@@ -126,7 +127,7 @@ impl Account {
     }
 }
 
-/// Lists the voters that a round has counted, with their votes if these are not one each.
+/// Lists the voters counted in a round, with their total votes if that differs from the number of voters.
 pub(super) fn weighted(count: &Count) -> Words {
     match count.votes as usize == count.yes.len() {
         true => nodes(count.yes),
@@ -135,7 +136,8 @@ pub(super) fn weighted(count: &Count) -> Words {
 }
 
 impl Run<'_> {
-    /// Relates an account of what happens at a time to a fault that used to prevent it.
+    /// Extends the explanation of an event at time `at` to say why `fault` no longer prevents it, for example
+    /// because the fault now ends earlier.
     pub(super) fn despite(&self, fault: Option<&FaultSpec>, at: Time, mut account: Account) -> Account {
         let (Some(fault), Some(clause)) = (fault, account.clauses.first_mut()) else { return account };
         let (event, dated, old) = (std::mem::take(clause), self.dated(fault), self.original_fault(fault));
@@ -151,7 +153,8 @@ impl Run<'_> {
         account
     }
 
-    /// Says what keeps the votes of some nodes from arriving; `None` if the gap is no obstacle, or is irrelevant.
+    /// Describes what prevents the votes of `voters` from arriving. Returns `None` if the votes are merely late or
+    /// pending, or if the responsible fault is irrelevant.
     pub(super) fn obstacle(&self, gap: Gap<'_>, voters: NodeSet, votes: u32) -> Option<Words> {
         if gap.fault().is_some_and(|fault| !self.is_relevant(fault)) {
             return None;
@@ -195,12 +198,13 @@ impl Run<'_> {
 }
 
 impl Reading<'_> {
-    /// Names a round and its time within a sentence.
+    /// Returns the title and start time of a round, for use within a sentence.
     pub(super) fn name(&self, round: &Round) -> Words {
         words!("“{title}” at {ms} ms", title = self.title(round), ms = at_ms(self.run.time(round.start)))
     }
 
-    /// The obstacles to some votes in one clause, with the faults that it names. Voters with the same obstacle are grouped.
+    /// Describes in one clause why some votes are missing, grouping voters that have the same obstacle. Also
+    /// returns an explanation that blames the faults named in the clause.
     pub(super) fn obstacles(&self, round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> Option<(Words, Account)> {
         let mut groups: Vec<(Gap<'_>, NodeSet)> = Vec::new();
         for (node, gap) in gaps {
@@ -249,7 +253,8 @@ impl Reading<'_> {
         (!clauses.is_empty()).then(|| (joined(&clauses), account))
     }
 
-    /// The rule with which the asker ends a round.
+    /// Describes what the node that started a voting round does when the round ends, using the protocol rule that
+    /// it applies.
     pub(super) fn conclusion(&self, round: &Round) -> Option<Words> {
         let end = round.tally()?.end.filter(|end| self.run.record(*end).kind != Kind::Crash)?;
         let rule = Some(end).filter(|end| {
@@ -258,7 +263,8 @@ impl Reading<'_> {
         Some(self.run.step(rule.or_else(|| self.run.rule_beside(end))?))
     }
 
-    /// Why a round has not got its votes; `None` if it is won, or only needs a little more time.
+    /// Explains why a round lacks the votes that it needs. Returns `None` if the round is won, or only needs a
+    /// little more time.
     pub(super) fn failure(&self, round: &Round) -> Option<Account> {
         let tally = round.tally().filter(|tally| tally.result != RoundResult::Won)?;
         let (gaps, count) = (self.gaps(round), &tally.count);
@@ -267,7 +273,7 @@ impl Reading<'_> {
             return None;
         }
         let stop = self.run.stop_of(tally.node, self.period(round));
-        // Replies that find their asker down are no further obstacle.
+        // Replies that are lost because the requester is down do not count as a separate obstacle.
         let is_of_voter =
             |(_, gap): &&(NodeId, Gap<'_>)| gap.is_final() && (stop.is_none() || gap.fault() != stop);
         let of_voters = Vec::from_iter(gaps.iter().filter(is_of_voter).copied());
@@ -289,7 +295,7 @@ impl Reading<'_> {
         if round.kind?.needs == Needs::Component && is_refused {
             conclusion()
         } else if is_hopeless {
-            // Faults and refusals are only named together if neither are enough.
+            // Mention both faults and rejections only if neither alone makes the round fail.
             let (refusals, others): (Vec<_>, Vec<_>) =
                 of_voters.iter().partition(|(_, gap)| matches!(gap, Gap::Refused(_) | Gap::OtherValue(_)));
             self.shortfall(
@@ -307,7 +313,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Says which votes are missing, and quotes a refusal or else the asker's reaction.
+    /// Explains which votes are missing, and quotes a voter's rejection or, failing that, the requester's reaction.
     fn shortfall(&self, round: &Round, tally: &Tally, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
         let (obstacles, account) = self.obstacles(round, gaps)?;
         let (node, votes, needed, name) =
@@ -335,12 +341,12 @@ impl Reading<'_> {
         let refusal = gaps.iter().find_map(|(_, gap)| {
             if let Gap::Refused(rule) | Gap::OtherValue(rule) = gap { *rule } else { None }
         });
-        // Without a quorum, an asker only tries again or gives way, which explains nothing.
+        // A requester without a quorum only retries or backs off, so its reaction explains nothing.
         let reaction = || self.conclusion(round).filter(|_| tally.count.weights.is_none());
         Some(account.then(Some(clause)).then(refusal.map(|rule| self.run.step(rule)).or_else(reaction)))
     }
 
-    /// Says that the asker stops before it has its votes.
+    /// Explains that the requester crashes or pauses before it has collected enough votes.
     fn interruption(&self, round: &Round, tally: &Tally, stop: &FaultSpec) -> Option<Account> {
         let (node, ms) = (tally.node, at_ms(stop.from));
         let clause = match stop.kind.is_pause() {
@@ -362,7 +368,8 @@ impl Reading<'_> {
         Some(Account { round: self.shown(round), ..Account::of(clause).blaming([stop]) })
     }
 
-    /// Says that the votes which would complete the round come too late, with both times.
+    /// Explains that the votes that would complete the round arrive too late. States how long they take and how
+    /// long the requester waits.
     fn lateness(&self, round: &Round, tally: &Tally, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
         let late = gaps.iter().filter_map(|(node, gap)| {
             if let Gap::Late(takes, is_reply, fault) = gap {
@@ -399,14 +406,14 @@ impl Reading<'_> {
         let clause = fault.map_or(clause.clone(), |fault| {
             words!("because of {fault}, {clause}", fault = self.run.dated(fault), clause)
         });
-        // The asker only waits for the slow votes because others are missing.
+        // The requester waits for the slow votes only because other votes are missing.
         let others = Vec::from_iter(gaps.iter().filter(|(_, gap)| gap.is_final()).copied());
         let (others, blamed) = self.obstacles(round, &others).unzip();
         let account = Account { round: self.shown(round), ..blamed.unwrap_or_default() };
         Some(account.blaming(fault).then(Some(clause)).then(others))
     }
 
-    /// Says that a round is won although some votes cannot come; `None` if all of them can.
+    /// Explains that a round is won even though some votes are blocked. Returns `None` if no vote is blocked.
     pub(super) fn margin(&self, round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> Option<Account> {
         let (count, name) = (&round.tally()?.count, self.name(round));
         let is_obstacle = |gap: &Gap<'_>| {
@@ -428,7 +435,7 @@ impl Reading<'_> {
         (left >= count.needed).then(|| account.then(Some(clause)))
     }
 
-    /// Says with whose votes a round is won.
+    /// Explains whose votes win the round.
     pub(super) fn success(&self, round: &Round) -> Option<Account> {
         let Tally { node, count, end, .. } =
             round.tally().filter(|tally| tally.result == RoundResult::Won)?;
@@ -440,7 +447,7 @@ impl Reading<'_> {
             total = count.total,
             needed = count.needed
         );
-        // Votes that other nodes have passed on are not in the round.
+        // Votes relayed by other nodes are not recorded in the round.
         let are_known = count.yes.iter().map(|node| count.weight_of(node)).sum::<u32>() >= count.needed;
         let clause = if are_known {
             words!("{clause}, from {voters}", clause, voters = weighted(count))

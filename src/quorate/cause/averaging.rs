@@ -1,5 +1,5 @@
-//! Explains another result of averaging, which has no votes: by the starting values, by a one-sided step, or by the number of
-//! rounds.
+//! Explains why an edit changes the result of the averaging protocol, which has no votes. The cause is different
+//! starting values, a step in which only one of two neighbours updates its value, or the number of rounds.
 
 use super::account::Account;
 use super::run::{Run, at_ms};
@@ -9,12 +9,12 @@ use crate::scenario::{Words, words};
 use crate::sim::{Detail, FaultSpec, FaultType, Kind};
 use crate::verdict::RunResult;
 
-/// The state of the values at the end of a run.
+/// The range of the nodes' values at the end of a run.
 #[derive(Clone, Copy)]
 pub(super) struct Values {
     least: i64,
     most: i64,
-    /// The time from which they agree, if they do.
+    /// The time at which the values converge, if they do.
     converged: Option<Time>,
 }
 
@@ -31,7 +31,7 @@ impl Run<'_> {
         Some(Values { least, most, converged: (most - least <= 1).then_some(at) })
     }
 
-    /// The number of rounds that end within a period, at the node that completes most.
+    /// Returns the largest number of rounds that any node completes within a period.
     fn rounds_within(&self, from: Time, until: Time) -> usize {
         let trace = self.cluster.trace();
         let timers = trace.select(trace.after(from)..trace.after(until), &[Kind::Timer], &[]);
@@ -39,8 +39,9 @@ impl Run<'_> {
         NodeId::all(self.cluster.rule().nodes()).map(of_node).max().unwrap_or(0)
     }
 
-    /// Explains why averaging ends with other values or at another time; `None` for other protocols. A point of the protocol can
-    /// report a shift of the mean that is too small to see in the values.
+    /// Explains why averaging ends with different values or at a different time, or returns `None` for other
+    /// protocols. `is_point` means that the runs differ in reaching a coverage point, which can reveal a shift of
+    /// the mean that is too small to see in the values.
     pub(super) fn averaging(&self, original: &Run<'_>, is_point: bool) -> Option<Account> {
         let (now, before) = (self.values()?, original.values()?);
         let fault = self.changed(original, &[]);
@@ -66,7 +67,8 @@ impl Run<'_> {
         }
     }
 
-    /// Compares the rounds that the values take to converge, or that the run has for it, with those of the original.
+    /// Describes how many rounds the values need to converge compared with the original run, or that the run ends
+    /// too early.
     fn pace(&self, values: Values, fault: Option<&FaultSpec>, original: &Run<'_>) -> Option<Words> {
         let (end, needed) =
             (self.summary.end, original.rounds_within(Time(0), original.values()?.converged?));
@@ -98,7 +100,8 @@ impl Run<'_> {
         })
     }
 
-    /// Says that a node crashes in the middle of a round. Lost messages of later rounds cancel out.
+    /// Explains that a fault, such as a crash in the middle of a round, shifts the mean because only one side
+    /// updates its value. The messages lost in later rounds cancel out.
     fn one_sided_step(&self, fault: &FaultSpec) -> Option<Account> {
         let FaultType::Crash { node, .. } = fault.kind else {
             return Some(one_sided(self.state(fault)).blaming([fault]));
@@ -114,7 +117,7 @@ impl Run<'_> {
         Some(Account::of(clause).blaming([fault]))
     }
 
-    /// Says that a round ends before some of its messages arrive.
+    /// Explains that a round ends before some of its messages arrive.
     fn short_rounds(&self) -> Option<Account> {
         let trace = self.cluster.trace();
         let (end, timer) = trace.of_kind(Kind::Timer).next()?;
@@ -127,7 +130,7 @@ impl Run<'_> {
         })
     }
 
-    /// Says that the nodes start from other values.
+    /// Explains that the nodes start from different values than in the original run.
     fn starting_values(&self, original: &Run<'_>) -> Option<Account> {
         let [now, before] = [self, original].map(|run| run.cluster.rule().weights());
         let sum = |weights: &[u8]| weights.iter().copied().map(u32::from).sum::<u32>();

@@ -1,4 +1,5 @@
-//! The deciding round as a votes bar for each run, and the counterpart of a round in another run.
+//! Builds the votes bars that show the deciding round in each run, and matches a round with its counterpart in
+//! another run.
 
 use super::run::{Reading, Run};
 use crate::model::{Lang, Names, NodeId, Time};
@@ -8,67 +9,67 @@ use crate::sim::Kind;
 use crate::view::scene::wording::Wording;
 use crate::view::sequence::Texts;
 
-/// The round that decided a finding.
+/// The voting round that caused a difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct DecidingRound {
-    /// Its votes in the original run and in the edited one. At least one of them has the round.
+    /// The round's votes in the original run and in the edited run. At least one is `Some`.
     pub bars: [Option<VotesBar>; 2],
 }
 
-/// The votes of a round in one run.
+/// The data for a bar chart of one voting round: each voter's weight and response, and the quorum threshold.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct VotesBar {
-    /// The heading of the round.
+    /// The voting round's display title, such as "Election, term 2".
     pub title: Words,
     /// The node that counts the votes.
     pub asker: NodeId,
-    /// The record with which the round begins.
+    /// The index of the trace record that starts the round.
     pub start: usize,
-    /// Its start and its end.
+    /// The start and end times of the round.
     pub period: (Time, Time),
-    /// The voters, those that were counted first.
+    /// One segment for each voter. Voters whose votes were counted come first.
     pub shares: Vec<Share>,
-    /// The votes that are needed.
+    /// The number of votes needed to win the round.
     pub needed: u32,
-    /// Whether the asker acted on a quorum.
+    /// Whether the requester acted on a quorum.
     pub is_won: bool,
-    /// The tally in a few words.
+    /// A short caption for the vote count, such as "2 of 5, needs 3".
     pub summary: Words,
-    /// What the asker does with the votes, if the protocol has a note for that.
+    /// What the requester does with the votes. Empty if the protocol does not describe this.
     pub note: Words,
 }
 
-/// One voter in a votes bar.
+/// One voter's segment in the bar chart of a voting round.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Share {
     /// The voter.
     pub node: NodeId,
-    /// Its weight.
+    /// The voter's weight.
     pub votes: u32,
-    /// What became of its answer.
+    /// The outcome of the request to this voter.
     pub answer: Answer,
-    /// What its answer says, if the protocol has a note for that.
+    /// The content of the voter's reply. Empty if the protocol does not describe it.
     pub note: Words,
 }
 
-/// What identifies a round across runs.
+/// A key that identifies a round across runs.
 #[derive(Clone, Copy)]
 pub(super) struct Key {
-    /// The English heading of its kind.
+    /// The type of the voting round, identified by its English title template.
     kind: Option<&'static str>,
     asker: Option<NodeId>,
     subject: ([Option<u32>; 3], Option<u32>),
     at: Time,
 }
 
-/// A round that an account is about.
+/// The round that an explanation refers to.
 pub(super) struct Shown {
     pub key: Key,
     bar: VotesBar,
-    /// The heading of the round that the asker begins with these votes.
+    /// The title of the round that the requester starts on winning this one. Empty if there is none.
     next: Words,
     pub is_of_original: bool,
 }
@@ -94,22 +95,21 @@ impl Shown {
         self.bar.is_won
     }
 
-    /// Whether a round of another run has the same heading and result.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         (&self.bar.title, self.bar.is_won) == (&other.bar.title, other.bar.is_won)
     }
 
-    /// The round beside its counterpart in another run.
+    /// Pairs the round with its counterpart in another run.
     pub(super) fn beside(self, other: Option<&Run<'_>>) -> DecidingRound {
         let reading = other.map(|other| other.read_around(self.key.at));
-        // The shards of a transaction hold elections for the same terms.
+        // Require a common voter, because different shards hold elections with the same term numbers.
         let has_own_voter = |other: &Self| {
             other.bar.shares.iter().any(|one| self.bar.shares.iter().any(|own| own.node == one.node))
         };
         let other =
             reading.and_then(|reading| reading.shown(reading.find(self.key, true)?)).filter(has_own_voter);
         let both = if self.is_of_original { [Some(self), other] } else { [other, Some(self)] };
-        // If one bar says what its asker does with the votes, the other has to say that too.
+        // If one bar says what the requester does with the votes, the other bar must do so too.
         let has_note = both.iter().flatten().any(|one| !one.bar.note.en.is_empty());
         let bar = |Self { bar, next, .. }| {
             if has_note && bar.note.en.is_empty() { VotesBar { note: next, ..bar } } else { bar }
@@ -125,8 +125,9 @@ impl Reading<'_> {
         Key { kind, asker, subject: (round.subject(), round.index), at: self.run.time(round.start) }
     }
 
-    /// The counterpart of a round of another run: one of the same kind and asker, with the same subject or the same start. If
-    /// it `may_have_other_asker`, the same subject is enough, as with two candidates for one term.
+    /// Finds the counterpart of a round from another run. It must have the same kind and requester, and either the
+    /// same subject or the same start time. With `allow_other_requester`, the same kind and subject are enough, as
+    /// for two candidates in one term.
     pub(super) fn find(&self, key: Key, may_have_other_asker: bool) -> Option<&Round> {
         let misfit = |round: &Round| {
             let own = self.key(round);
@@ -144,7 +145,7 @@ impl Reading<'_> {
             .map(|(_, round)| round)
     }
 
-    /// Makes a text with the words of a sequence diagram, but with the IDs of nodes.
+    /// Builds a text in every language, using the sequence diagram's wording but node IDs instead of names.
     pub(super) fn text(&self, make: &dyn Fn(&Texts<'_>) -> String) -> Words {
         Words::each(|lang: Lang| {
             let mut words = Wording::new(self.run.cluster, &self.run.layout, lang);
@@ -157,7 +158,8 @@ impl Reading<'_> {
         self.text(&|texts| texts.title(round))
     }
 
-    /// The note of a rule in the event of a record.
+    /// Returns the short sequence-diagram annotation, such as "steps down", for a protocol rule applied in the same
+    /// event as the trace record at index `record`.
     fn note(&self, record: Option<usize>) -> Words {
         let trace = self.run.cluster.trace();
         let Some(event) = record.map(|record| trace.event_of(record)) else { return Words::default() };
@@ -173,7 +175,7 @@ impl Reading<'_> {
         noted.map(text).unwrap_or_default()
     }
 
-    /// Whether a round that is open at the end of this reading gets its votes afterwards.
+    /// Returns whether a round that is still open at the end of this trace window is won afterwards.
     fn is_won_later(&self, round: &Round) -> bool {
         self.run
             .read_around(self.period(round).1)
@@ -183,11 +185,11 @@ impl Reading<'_> {
             .any(|own| own.start == round.start && own.is_won())
     }
 
-    /// A round as a votes bar; `None` if it has no tally.
+    /// Builds the votes bar and key of a round, or returns `None` if the round has no tally.
     pub(super) fn shown(&self, round: &Round) -> Option<Shown> {
         let (tally, counted) = (round.tally()?, self.counted_voters(round));
         let share = |(node, answer, is_reply): (NodeId, Answer, bool)| {
-            // The voter is up, and its reply only comes after the asker has gone down.
+            // The voter is up, but its reply arrives after the requester has gone down.
             let answer = if is_reply && answer == Answer::Down { Answer::Late } else { answer };
             let answer = if counted.contains(node) { Answer::Yes } else { answer };
             let reply = self

@@ -1,4 +1,4 @@
-//! The causes within one run, each short enough for the one sentence of a figure.
+//! Explains events within a single run, briefly enough for a figure's one-sentence caption.
 
 use super::run::{Run, joined};
 use crate::explain::ms;
@@ -8,12 +8,12 @@ use crate::scenario::{Scenario, Words, words};
 use crate::sim::Cluster;
 use crate::verdict::Request;
 
-/// A finished run that can be asked for causes.
+/// Produces short explanations of events in a finished run.
 pub(crate) struct Brief<'a>(Run<'a>);
 
-/// The round for which a request has waited.
+/// The time that a client request spent waiting for a quorum.
 pub(crate) struct Wait {
-    /// The voter that completes the round.
+    /// The voter whose reply completes the quorum.
     pub voter: NodeId,
     pub ms: u64,
     pub clause: Words,
@@ -24,27 +24,27 @@ impl<'a> Brief<'a> {
         Self(Run::new(scenario, run))
     }
 
-    /// Whether a number of votes decides each round, and no custom or joint rule.
+    /// Returns whether every round is decided by a vote threshold, rather than by custom or joint quorums.
     fn counts_votes(&self) -> bool {
         self.0.scenario.quorums.is_none() && self.0.scenario.changes.is_empty()
     }
 
-    /// Says who is in doubt from one time until another.
+    /// Describes which transaction participants are in doubt during a period.
     pub(crate) fn doubt(&self, from: Time, until: Time) -> Option<Words> {
         self.0.doubt(from, until)
     }
 
-    /// The node that takes over without a lost write.
+    /// Returns the node that becomes leader without having the lost `write`.
     pub(crate) fn leader_without(&self, write: &Request) -> Option<NodeId> {
         self.0.leader_without(write)
     }
 
-    /// Says what becomes of a client whose lease has expired during a fault, and when.
+    /// Describes what happens to a client whose lease expired during a fault, and returns the time of that event.
     pub(crate) fn expired_lease(&self) -> Option<(Words, Time)> {
         self.0.step_after_expiry().map(|step| (self.0.step(step), self.0.time(step)))
     }
 
-    /// The longest round that the node which answers a request runs in the meantime.
+    /// Finds the longest round that the responding node runs while `request` is pending.
     pub(crate) fn wait(&self, request: &Request) -> Option<Wait> {
         let (from, (until, node, _)) = (request.operation.called, request.operation.returned?);
         let reading = self.0.read(from, until);
@@ -67,8 +67,8 @@ impl<'a> Brief<'a> {
         (voter != tally.node).then_some(Wait { voter, ms, clause })
     }
 
-    /// Describes the first election within a period that all candidates lose although their voters together form a quorum.
-    /// The time is that of the last vote or result.
+    /// Describes the first election in a period that all candidates lose even though their voters together form a
+    /// quorum. Also returns the time of the election's last vote or result.
     pub(crate) fn split_vote(&self, from: Time, until: Time) -> Option<(Words, Time)> {
         let reading = self.0.read(from, until);
         let elections = reading.all.rounds.iter().filter(|round| {

@@ -1,4 +1,5 @@
-//! Explains the findings of a comparison, the most important first, until one has a cause.
+//! Explains the differences between the original and the edited run. They are tried in order of importance until
+//! one has a cause.
 
 use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
@@ -14,7 +15,7 @@ use crate::sim::Cluster;
 use crate::verdict::{Outage, Request, RunResult, Tenure};
 
 impl Cause {
-    /// The event in which a proposer fixes the value that a run chooses.
+    /// Returns the event in which a proposer selects the value that is eventually chosen.
     pub(crate) fn fixing_event(scenario: &Scenario, run: &dyn Cluster) -> Option<u32> {
         let run = Run::new(scenario, run);
         let Some((RunResult::Chosen(_), at)) = run.summary.result else { return None };
@@ -22,7 +23,8 @@ impl Cause {
         Some(run.cluster.trace().event_of(end))
     }
 
-    /// Explains a comparison without the original run, which would take too long to compute again.
+    /// Explains how an edit changed the outcome using only the edited run, for when recomputing the original run
+    /// would take too long.
     pub(crate) fn of_edited(comparison: &Comparison, scenario: &Scenario, run: &dyn Cluster) -> Self {
         let run = Run::new(scenario, run);
         let mut own = comparison.focuses.iter().filter(|focus| !focus.is_of_original);
@@ -31,7 +33,8 @@ impl Cause {
 }
 
 impl Run<'_> {
-    /// Explains a subject of this run without looking at another.
+    /// Explains a lost write, violation, failed request, outage or quorum property from this run alone, without
+    /// comparing it with another run.
     pub(super) fn alone(&self, subject: &Subject) -> Option<Account> {
         let witness = || {
             self.summary
@@ -51,7 +54,7 @@ impl Run<'_> {
         }
     }
 
-    /// Explains a finding about this run and its original.
+    /// Explains a difference between this run and the original run.
     pub(super) fn finding(&self, focus: &Focus, original: &Run<'_>) -> Option<Account> {
         let at = focus.at.unwrap_or(self.summary.end);
         let is_about_lock = matches!(focus.subject, Subject::Result | Subject::Point(_) | Subject::Violation)
@@ -73,7 +76,7 @@ impl Run<'_> {
                     true => parting
                         .first(LEAD_SENTENCES)
                         .and(original.alone(&focus.subject).map(Account::of_original)),
-                    // A violation needs rounds that are won, unless a new fault leads to it.
+                    // A failed round explains a violation only if a new fault made it fail.
                     false
                         if parting.round.as_ref().is_some_and(|round| !round.is_won())
                             && parting.faults.iter().all(|fault| self.former.contains(fault)) =>
@@ -102,7 +105,7 @@ impl Run<'_> {
         }
     }
 
-    /// Explains the value that a request returns, by the first round that its node begins for it.
+    /// Explains the value that a request returns, using the first round that the responding node starts for it.
     fn reply(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, node, _) = request.operation.returned?;
         if let Some(order) =
@@ -121,7 +124,7 @@ impl Run<'_> {
         let deciding = pair.now.all.rounds.iter().find(is_own);
         let conclusion =
             deciding.filter(|round| round.index.is_none()).and_then(|round| pair.now.conclusion(round));
-        // An earlier request may not even get to its first round.
+        // An earlier request may fail before its first round starts.
         let fails_now = |own: &&Request| {
             own.operation.called < at
                 && own.is_disturbed() != original.summary.counterpart(own).is_some_and(Request::is_disturbed)
@@ -140,7 +143,7 @@ impl Run<'_> {
         let Some(parting) = pair.parting(deciding).or_else(earlier) else {
             return self.reordered(request, original);
         };
-        // If an earlier round is what differs, a step that only this run takes connects it with the reply.
+        // If the runs diverge in an earlier round, link that round to the reply with a step that only this run takes.
         let is_earlier = parting.round.as_ref().is_some_and(|round| round.began() < request.operation.called);
         let link = self.own_step(original, at).filter(|_| is_earlier).map(|rule| self.timed_step(rule));
         Some(
@@ -151,7 +154,7 @@ impl Run<'_> {
         )
     }
 
-    /// Explains a read that no longer has siblings by two writes that no longer overlap.
+    /// Explains that a read no longer returns siblings because two writes are no longer concurrent.
     fn other_overlap(&self, read: &Request, pair: &Pair<'_>) -> Option<Account> {
         let original = pair.before.run;
         let has_siblings =
@@ -172,12 +175,12 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
 })
     }
 
-    /// Explains another chosen value, or another outcome of a transaction.
+    /// Explains why a different value is chosen, or why a transaction has a different outcome.
     fn result(&self, original: &Run<'_>) -> Option<Account> {
         let result = self.summary.result.as_ref();
         let until = if let Some((RunResult::Chosen(_), at)) = result { *at } else { self.summary.end };
         let first_change = self.cluster.trace().parts_from(original.cluster.trace()).unwrap_or(until);
-        // Transactions may go on for much longer than the part that is read.
+        // Transactions may last much longer than the trace window that is analysed.
         let mut pair = Pair::new(self, original, until.min(first_change));
         pair.extend_to(until);
         let deciding =
@@ -201,12 +204,12 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
             .and_then(|round| pair.missed_value(round))
             .or_else(|| pair.parting(deciding))
             .or_else(disturbed);
-        // The conclusion belongs to this run, so it comes before what is said about the original.
+        // The conclusion describes this run, so it precedes the sentences about the original run.
         let parting = parting.or_else(|| Some(Account::of(conclusion.clone()?)))?;
         let lacks_contrast = ballot.is_none()
             && parting.own_clauses().len() == 1
             && !parting.round.as_ref().is_some_and(Shown::is_won);
-        // A timeout only leads to an abort, and the reaction to a message decides it.
+        // A timeout only initiates an abort. The decision is made in response to a message.
         let is_decision = |step: &usize| {
             let is_own =
                 original.record(*step).rule().is_some_and(|rule| !self.fires(rule.code, self.summary.end));
@@ -223,13 +226,15 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
         )
     }
 
-    /// Explains a point of the protocol that only one run reaches.
+    /// Explains why only one of the original and edited runs reaches a coverage point (a noteworthy protocol state)
+    /// at time `at`.
     fn point(&self, at: Time, is_of_original: bool, original: &Run<'_>) -> Option<Account> {
         let (run, pair) = (if is_of_original { original } else { self }, Pair::new(self, original, at));
         let trace = run.cluster.trace();
         let events = trace.events_until(Time(at.0.saturating_sub(1))) + 1..=trace.events_until(at);
         let rule = events.filter_map(|event| run.rule_in(event)).rev().max_by_key(|rule| run.notice(*rule));
-        // The step at which a point is reached is often an ordinary one. A rule that the other run never uses says more.
+        // The step that reaches the situation is often routine. A rule that the other run never applies is more
+        // informative.
         let rule = run.own_rule(if is_of_original { self } else { original }, run.summary.end).or(rule);
         let step = rule.map(|rule| Account::of(run.timed_step(rule)));
         let parting = rule
@@ -254,7 +259,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
         }
     }
 
-    /// Explains why a node comes to lead, or to hold a lock, in only one run.
+    /// Explains why a node becomes leader or acquires a lock in only one of the two runs.
     fn takeover(&self, tenure: &Tenure, is_of_original: bool, original: &Run<'_>) -> Option<Account> {
         let (run, other, at) =
             if is_of_original { (original, self, tenure.from.0) } else { (self, original, tenure.from.0) };
@@ -335,7 +340,7 @@ Some(success.then(Some(order)).then(self.own_step(original, read.operation.calle
 }
 
 impl Reading<'_> {
-    /// The round that fixes the value which is chosen at a time: the one with which the winning proposer prepares.
+    /// Returns the round that selects the value chosen at time `chosen`, which is the winning proposer's prepare round.
     fn fixing_round(&self, chosen: Time) -> Option<&Round> {
         let is_won = |round: &&Round| round.is_won();
         let accept = self.all.rounds.iter().filter(is_won).rfind(|round| self.period(round).0 < chosen)?;

@@ -1,4 +1,4 @@
-//! Connects a new fault with a finding whose deciding round does not show it.
+//! Explains how a newly added fault affects the result when the deciding round does not reveal that fault.
 
 use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
@@ -11,7 +11,8 @@ use crate::scenario::words;
 use crate::sim::{FaultSpec, Kind, Record, Sieve};
 
 impl Run<'_> {
-    /// Begins an account with the effect of the `new` faults if it names none of them, because they tell the runs apart.
+    /// Prepends the effect of the `new` faults to an explanation that mentions none of them, because they are what
+    /// distinguishes the two runs.
     pub(super) fn with_new(&self, account: Account, new: &[FaultSpec], focus: Option<&Focus>) -> Account {
         if new.iter().any(|fault| account.names(fault)) {
             return account;
@@ -51,7 +52,8 @@ impl Run<'_> {
         }
     }
 
-    /// Says how a fault holds up a request, or that a node waits in vain for a stopped one during an outage.
+    /// Explains how a fault delays a request, or that a node times out waiting for an unreachable node during an
+    /// outage.
     fn effect_on_subject(&self, fault: &FaultSpec, subject: &Subject) -> Option<Account> {
         if let Subject::Request(request) = subject {
             let wait = (request.operation.called, request.ended().unwrap_or(self.summary.end));
@@ -76,7 +78,7 @@ impl Run<'_> {
         Some(Account::of(joined(&[self.state(fault), self.timed_step(step)])))
     }
 
-    /// Tells the first request or reply that a fault keeps from a failed round.
+    /// Describes the first request or reply of a failed round that `fault` blocks or delays.
     fn effect_on_round(&self, fault: &FaultSpec, shown: &Shown) -> Option<Account> {
         let reading = self.read(shown.began(), shown.ended());
         let round = reading.find(shown.key, false).filter(|round| !round.is_won())?;
@@ -100,7 +102,7 @@ impl Run<'_> {
         })
     }
 
-    /// Says why a node is silent at a time, if it is the leader or an account speaks of it.
+    /// Explains why a node is unresponsive at time `at`, if the node is the leader or the explanation mentions it.
     fn silence(&self, fault: &FaultSpec, account: &Account, at: Time) -> Option<Account> {
         let leads = |node| {
             self.summary.leaders.iter().any(|own| {
@@ -119,7 +121,7 @@ impl Run<'_> {
             .then(|| Account::of(self.state(fault)))
     }
 
-    /// Explains a round up to a time that fails because of a fault.
+    /// Explains a round that fails because of `fault` no later than `until`.
     fn earlier_failure(&self, fault: &FaultSpec, until: Time) -> Option<Account> {
         let reading = self.read(fault.from, until);
         let failure = reading.closest(fault.from, &|round, gap| {
@@ -137,7 +139,8 @@ impl Run<'_> {
         sent > fault.from && self.delay_of(message.from, message.to, sent) == Some(fault)
     }
 
-    /// Says that a node is back sooner, if a new outage or timeout follows that no fault explains.
+    /// Explains that a node becomes reachable earlier than in the original run, if this is followed by a new outage
+    /// or timeout that no fault explains.
     fn comeback(&self, account: &Account, focus: &Focus) -> Option<Account> {
         let fault =
             self.moved(self.former).filter(|fault| account.faults.is_empty() && !account.names(fault))?;
@@ -162,7 +165,8 @@ impl Run<'_> {
         })
     }
 
-    /// The node and the time of the first step from a time on that an account tells, or else of its round.
+    /// Returns the node and time of the first protocol action from `since` onwards that `explanation` mentions.
+    /// Falls back to the requester and end time of its deciding round.
     fn first_told(&self, account: &Account, since: Time) -> Option<(NodeId, Time)> {
         let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step);
         let is_told = &mut |step, record: &Record| {
@@ -175,7 +179,8 @@ impl Run<'_> {
             .or(round.map(|round| (round.asker(), round.ended())))
     }
 
-    /// Tells the last message up to a time that a fault stops or delays on its way to a node, or else from it.
+    /// Describes the last message to `node` that is sent by `until` and is blocked or delayed by `fault`. Falls
+    /// back to a message from `node`.
     fn last_hindered(&self, fault: &FaultSpec, (node, until): (NodeId, Time)) -> Option<Account> {
         let (trace, ends) = (self.cluster.trace(), Sieve::of(&[Kind::Arrive, Kind::Vanish]));
         let reading = self.read_around(until);
@@ -212,7 +217,8 @@ impl Run<'_> {
         })
     }
 
-    /// The message that arrives or is lost in a record. It may be a heartbeat, which no round has.
+    /// Returns the message whose arrival or loss is recorded at trace index `end`. The message may be a heartbeat,
+    /// which belongs to no round.
     fn message_ending(&self, end: usize) -> Option<Message> {
         let sent = self.record(end).sent()?;
         let (from, to, fact) = (self.record(sent).node, self.record(end).node, self.record(sent).sends()?);

@@ -1,4 +1,4 @@
-//! Explains a gain by what goes wrong in the original run, and by what prevents that now.
+//! Explains why an edit improves a run: what goes wrong in the original run, and what prevents it in the edited run.
 
 use super::account::{Account, LEAD_SENTENCES};
 use super::bar::Shown;
@@ -10,7 +10,7 @@ use crate::model::{OutageCause, Time};
 use crate::scenario::words;
 use crate::sim::FaultSpec;
 
-/// The sentences of a gain, from which on the original run gets none.
+/// Sentences about the original run are added only until the explanation has this many sentences.
 const SENTENCES_MAX: usize = 3;
 
 impl Run<'_> {
@@ -31,7 +31,7 @@ impl Run<'_> {
                 pair.parting(None).map(|parting| parting.first(1).and(pair.other_leader())).or_else(own_rule)
             });
             let harmless = moved.or(kept).map(|fault| self.harmless_fault(fault).first(1));
-            // A round that still fails does not explain a gain.
+            // A round that still fails does not explain an improvement.
             let harmless =
                 harmless.filter(|one| moved.is_some() || one.round.as_ref().is_none_or(Shown::is_won));
             parting.unwrap_or_default().first(LEAD_SENTENCES).and(harmless)
@@ -45,7 +45,7 @@ impl Run<'_> {
             }
             Subject::Outage(period) => {
                 let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
-                // A leader that is back in time need not be replaced.
+                // A leader that recovers in time does not need to be replaced.
                 let is_back = |fault: &&FaultSpec| {
                     fault.from <= period.from && fault.until.is_some_and(|at| at < period.until)
                 };
@@ -83,7 +83,7 @@ impl Run<'_> {
             | Subject::Takeover(_)
             | Subject::Rules(..) => Account::default(),
         };
-        // What both runs have in common is said once. Of a longer outage, the end is what differs.
+        // Do not repeat what both runs have in common. If the original outage is longer, only its end differs.
         let (mut before, count) = (before, SENTENCES_MAX.saturating_sub(now.clauses.len()));
         before.clauses.retain(|clause| !now.clauses.contains(clause));
         if let Subject::Outage(period) = subject {
@@ -117,14 +117,15 @@ impl Run<'_> {
         }
     }
 
-    /// The step that ends a period of the `original` run, if this run takes it at the same time.
+    /// Returns the trace index of the protocol action that ends an outage period in the `original` run, if this run
+    /// performs the same action at the same time.
     fn shared_ending(&self, period: &Period, original: &Run<'_>) -> Option<usize> {
         let outage = original.summary.outages.iter().find(|outage| outage.until == period.until)?;
         let rule = original.decision_behind(outage.end_event?)?;
         self.takes(original.record(rule)).then_some(rule)
     }
 
-    /// The period of this run that is most like a longer one of the original.
+    /// Returns the outage period of this run that best matches a longer `period` of the original run.
     pub(super) fn shorter(&self, period: &Period) -> Option<Period> {
         let all = self.summary.outages.iter().flat_map(Period::all).filter(|own| own.shard == period.shard);
         let overlap =

@@ -1,4 +1,5 @@
-//! Explains why an edit makes no difference: the margin that a fault leaves, or the way in which it acts as before.
+//! Explains why an edit makes no difference, for example because enough votes remain despite a fault, or because a
+//! moved fault has the same effect as before.
 
 use super::account::Account;
 use super::run::{Reading, Run, at_ms};
@@ -11,7 +12,8 @@ use crate::scenario::{Words, words};
 use crate::sim::FaultSpec;
 
 impl Run<'_> {
-    /// The lease that a fault meets, the outage that it causes, or else the round or the request that it interrupts.
+    /// Explains the effect of a fault: the lease that it affects, the outage that it causes, or the round or
+    /// request that it interrupts, in that order of preference.
     pub(super) fn effect_of(&self, fault: &FaultSpec) -> Option<Account> {
         let is_own = |account: &Account| account.faults.contains(fault);
         let outage = || {
@@ -50,7 +52,7 @@ impl Run<'_> {
         self.held_lease(fault).or_else(outage).or_else(round).or_else(request)
     }
 
-    /// What a fault of this run does, if the outcome does not depend on it.
+    /// Explains the effect of a fault that does not change the outcome of this run.
     pub(super) fn harmless_fault(&self, fault: &FaultSpec) -> Account {
         let margin_or_message = || {
             let reading = self.read(fault.from, self.summary.end);
@@ -65,7 +67,7 @@ impl Run<'_> {
         Account { faults: Vec::new(), ..account }
     }
 
-    /// Says why a fault stops nothing.
+    /// Explains why a fault blocks no request and no vote.
     fn idle(&self, fault: &FaultSpec) -> Words {
         let last = self.summary.requests.iter().map(|one| one.ended().unwrap_or(self.summary.end)).max();
         let leader = self
@@ -106,7 +108,7 @@ impl Run<'_> {
         }
     }
 
-    /// The same for a fault that was at another time in the original run.
+    /// Explains why a fault that occurred at a different time in the original run is harmless.
     pub(super) fn harmless_move(&self, fault: &FaultSpec, original: &Run<'_>, old: &FaultSpec) -> Account {
         let (mut now, before) = (self.harmless_fault(fault), original.harmless_fault(old));
         let is_alike =
@@ -117,7 +119,7 @@ impl Run<'_> {
         now
     }
 
-    /// Why other weights or thresholds make no difference.
+    /// Explains why the changed weights or thresholds make no difference.
     pub(super) fn harmless_votes(&self, original: &Run<'_>) -> Option<Account> {
         let (rules, reading) = (&self.summary.configuration, self.read(Time(0), self.summary.end));
         if rules.is_unanimous() {
@@ -153,7 +155,7 @@ impl Run<'_> {
         Some(account.after(scaled.unwrap_or_default()))
     }
 
-    /// What another setting changes, if not the outcome.
+    /// Explains the effect of a changed setting that leaves the outcome the same.
     pub(super) fn harmless_setting(&self, original: &Run<'_>) -> Option<Account> {
         if self.cluster.trace().parts_from(original.cluster.trace()).is_none() {
             return Some(Account::of(words!(
@@ -171,7 +173,7 @@ impl Run<'_> {
 }
 
 impl Reading<'_> {
-    /// Tells the first message that a fault stops, and when the next of its kind arrives.
+    /// Describes the first message that a fault blocks, and when the next message of the same kind arrives.
     pub(super) fn first_stopped(&self, fault: &FaultSpec) -> Option<Account> {
         let (run, messages) = (self.run, &self.all.messages);
         let stopped = |one| Some((one, run.loss_of(one, false).filter(|gap| gap.fault() == Some(fault))?));
@@ -187,7 +189,8 @@ impl Reading<'_> {
         Some(self.stopped(message, gap).then(again))
     }
 
-    /// Explains the round from a time on in which gaps of some kind leave the smallest margin.
+    /// Explains the round with the smallest vote margin, among those that end at or after `from` and have a missing
+    /// vote that matches `is_wanted`.
     pub(super) fn closest(
         &self,
         from: Time,

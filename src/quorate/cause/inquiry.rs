@@ -1,5 +1,5 @@
-//! Explains an edit in slices. It reruns both scenarios with other seeds to tell luck, and without each edit to tell which of
-//! them matter.
+//! Finds out why an edit changes a run, working in short time slices. It reruns both scenarios with other seeds to
+//! detect differences due to chance, and reverts each edit in turn to find the edits that matter.
 
 use super::Cause;
 use super::account::{Account, LEAD_SENTENCES};
@@ -13,11 +13,13 @@ use crate::verdict::{Outcome, RunSummary, Service};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The work in one slice, in the unit of [`Cluster::advance`].
+/// The amount of work in one time slice, in the units of [`Cluster::advance`].
 const SLICE: u32 = 256;
-/// The number of other seeds. A race that either side can win has little chance of ending alike with nearly all of them.
+/// The number of other random seeds with which both scenarios are rerun to test whether a difference is due to
+/// chance. A race is unlikely to have the same winner for nearly all of them.
 const SEEDS: usize = 6;
-/// The most seeds that are tried to find those, because with many of them a fault misses the leader.
+/// The maximum number of random seeds to try when testing whether a difference is due to chance. Many seeds are not
+/// comparable, because a fault no longer hits the leader.
 const SEEDS_TRIED: u64 = 30;
 /// The maximum number of edits that are reverted one at a time to find the ones that matter.
 const EDITS_REVERTED_MAX: usize = 8;
@@ -26,14 +28,14 @@ const HARMLESS_EDITS_MAX: usize = 2;
 /// With fewer comparable seeds than this, no difference is attributed to chance.
 const SEEDS_MIN: usize = SEEDS / 2;
 
-/// An edited scenario beside its original.
+/// An edited scenario, its original and the comparison of their runs.
 pub(crate) struct Edit {
     pub original: Rc<Scenario>,
     pub edited: Rc<Scenario>,
     pub comparison: Comparison,
 }
 
-/// Begins to find what is luck in a comparison, and the cause of the rest.
+/// Starts an analysis of which differences between the runs are due to chance, and what causes the others.
 pub(crate) fn inquire(edit: Edit) -> Sliced<(Luck, Cause)> {
     Sliced::new(async move {
         let Edit { original, edited, comparison } = edit;
@@ -69,7 +71,7 @@ async fn luck(original: &Scenario, edited: &Scenario, comparison: &Comparison) -
     let is_about_first_election = first_leader(&comparison.original) != first_leader(&comparison.edited);
     let mut others = Vec::new();
     for offset in 1..=SEEDS_TRIED {
-        // If the seed itself was edited, nothing else tells the runs apart.
+        // Both scenarios get the same seed, so an edit of the seed alone leaves no difference.
         let seed = original.seed.wrapping_add(offset);
         let [before, now] = [original, edited].map(|scenario| Scenario { seed, ..scenario.clone() });
         let before = summary(&before).await;
@@ -83,8 +85,8 @@ async fn luck(original: &Scenario, edited: &Scenario, comparison: &Comparison) -
     if others.len() < SEEDS_MIN { Luck::default() } else { comparison.luck_among(&others) }
 }
 
-/// Whether each fault begins with an outage. A seed with which a fault misses the leader says nothing about a run in which it
-/// hits the leader.
+/// Returns, for each fault, whether there is an outage when it starts. A run in which a fault misses the leader is
+/// not comparable with a run in which it hits the leader.
 fn outages_by_fault(run: &RunSummary) -> Vec<bool> {
     run.impairments.iter().map(|fault| run.outages.iter().any(|outage| outage.covers(fault.from))).collect()
 }
@@ -98,7 +100,7 @@ impl Edit {
         }
     }
 
-    /// The edited scenario without the edits that its first finding does not need.
+    /// Returns the edited scenario with only the edits needed to reproduce the main difference.
     async fn reduced(&self) -> Scenario {
         let (mut reduced, count) = (Scenario::clone(&self.edited), self.edits(&self.edited).len());
         for index in (0..count).rev().filter(|_| count <= EDITS_REVERTED_MAX && !self.comparison.is_same()) {
@@ -116,7 +118,8 @@ impl Edit {
         reduced
     }
 
-    /// Explains why the edited cluster gets stuck, if it does so without any fault too. No fault is then to blame.
+    /// Explains why the edited cluster gets stuck, if it also gets stuck with all faults disabled. In that case, no
+    /// fault is to blame.
     async fn stuck_without_faults(&self) -> Option<Account> {
         let Comparison { original, edited, .. } = &self.comparison;
         (edited.is_stuck() && !original.is_stuck() && edited.verdict.outcome() == Outcome::Stuck)
@@ -133,7 +136,7 @@ impl Edit {
         Some(Account { clauses, ..Account::default() })
     }
 
-    /// A scenario without one of its edits; `None` if that is not valid.
+    /// Returns `scenario` with one edit reverted, or `None` if the result is invalid.
     fn without(&self, edit: Deviation, scenario: &Scenario) -> Option<Scenario> {
         if let Deviation::Weight(node) = edit {
             return Parameter::Weight(node).with(scenario, self.original.weights[node.index()].into());
@@ -149,7 +152,7 @@ impl Edit {
         mut runs: [Box<dyn Cluster>; 2],
         without_faults: Option<Account>,
     ) -> Cause {
-        // The headings of rounds name entries as far as the logs still have them.
+        // Seek to the end, because round headings look up their entries in the nodes' current logs.
         runs.iter_mut().for_each(|run| run.seek(Moment::Time(run.end())));
         let original = Run { is_original: true, ..Run::new(&self.original, &*runs[0]) };
         let mut edited = Run { former: runs[0].faults(), ..Run::new(&self.edited, &*runs[1]) };
@@ -202,11 +205,12 @@ impl Edit {
         Cause::of(account, Some(if is_of_original { &edited } else { &original }))
     }
 
-    /// Adds a sentence on the other half of the headline to a short account of the first.
+    /// Adds a sentence about the second most important difference between the runs, if the explanation of the most
+    /// important one is short.
     fn with_second(&self, account: Account, edited: &Run<'_>, original: &Run<'_>) -> Account {
-        // What the rules tolerate takes only a short sentence, and a stuck cluster deserves one.
+        // Allow a third sentence for fault tolerance, which is brief, and for a stuck cluster, which is important.
         let fits = |focus: &&Focus| match account.clauses.len() {
-            // The headline begins with another reply.
+            // Always explain a changed reply, because the headline starts with it.
             1.. if matches!(focus.subject, Subject::Reply(_)) => true,
             LEAD_SENTENCES => {
                 matches!(focus.subject, Subject::Rules(..))
@@ -223,7 +227,7 @@ impl Edit {
         account.concluding(second.and_then(|second| second.clauses.into_iter().next()))
     }
 
-    /// Says why the edits make no difference, apart from those of faults whose effect is `known`.
+    /// Explains why the edits make no difference, skipping the `known` faults, whose effect is already explained.
     fn harmless(&self, edited: &Run<'_>, original: &Run<'_>, known: &[FaultSpec]) -> Option<Account> {
         let edits = self.edits(&self.edited);
         let (faults, old_faults) = (self.edited.fault_specs(), self.original.fault_specs());
@@ -261,7 +265,7 @@ impl Edit {
             .reduce(|one, other| one.and(Some(other)))
     }
 
-    /// Names an edit of a scenario within a sentence.
+    /// Returns a noun phrase for an edit, such as "the weight of S1".
     fn name(&self, edit: Deviation, scenario: &Scenario, run: &Run<'_>) -> Words {
         match edit {
             Deviation::Weight(node) => words!("the weight of {node}", node),

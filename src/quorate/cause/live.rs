@@ -1,4 +1,4 @@
-//! The round that shows what a live run lacks.
+//! Finds a failed round that shows why a live run is not making progress.
 
 use super::run::{Reading, Run, at_ms};
 use crate::model::Time;
@@ -7,10 +7,11 @@ use crate::scenario::{Scenario, Words, words};
 use crate::sim::Cluster;
 use crate::view::sequence::window;
 
-/// The most records that are read, so that the cost does not depend on the length of an outage.
+/// The maximum number of trace records to read, so that the cost does not depend on the length of an outage.
 const RECORDS_MAX: usize = 1_000;
 
-/// Describes the round that comes closest to its quorum among the first ones that begin and fail within a period.
+/// Describes the failed voting round that came closest to a quorum between `from` and `until`. Only the start of a
+/// long period is examined.
 pub(crate) fn closest_failed_round(
     scenario: &Scenario,
     cluster: &dyn Cluster,

@@ -1,4 +1,5 @@
-//! Explains what happens to the lease of a lock holder that a fault stops. No round shows that a lease expires.
+//! Explains what happens to a lock holder's lease when a fault stops the holder. This needs its own analysis,
+//! because lease expiry does not appear in any round.
 
 use super::account::Account;
 use super::run::{Run, at_ms};
@@ -8,22 +9,22 @@ use crate::sim::{FaultSpec, FaultType, Sieve};
 use crate::verdict::ImpairmentKind;
 use std::mem::discriminant;
 
-/// What becomes of a client's lease while a fault stops that client.
+/// What happens to a client's lease while a fault stops that client.
 #[derive(Clone, Copy)]
 enum Lease {
     NotAcquired,
-    /// It has ended at this time, before the fault.
+    /// The lease ended at this time, before the fault.
     Ended(Time),
-    /// It outlasts the fault, or the run.
+    /// The lease stays valid until the fault or the run ends.
     Valid,
-    /// It expires at this time, during the fault.
+    /// The lease expires at this time, during the fault.
     Expires(Time),
-    /// The client crashes with it.
+    /// The client crashes while it holds the lease.
     Orphaned,
 }
 
 impl Run<'_> {
-    /// Explains the first fault that meets a client's lease in another way than in the original run.
+    /// Explains the first fault whose effect on a client's lease differs from the original run.
     pub(super) fn other_lease(&self, original: &Run<'_>) -> Option<Account> {
         let holders = self.summary.lock_holders.iter().chain(&original.summary.lock_holders);
         self.cluster
@@ -56,7 +57,7 @@ impl Run<'_> {
             })
     }
 
-    /// Says what becomes of the lease of a client that a fault stops while it holds the lock.
+    /// Explains what happens to the lease if `fault` stops a client that holds the lock.
     pub(super) fn held_lease(&self, fault: &FaultSpec) -> Option<Account> {
         let node =
             self.summary.lock_holders.iter().find(|holder| self.impairment(fault).stops(holder.node))?.node;
@@ -66,7 +67,8 @@ impl Run<'_> {
         Some(Account::of(self.lease_clause(lease, node, fault)).blaming([fault]))
     }
 
-    /// Tells the last lease that has ended, if its holder gave it up after a timeout, and no request has succeeded since.
+    /// Describes the last lease to end, if its holder gave it up after a timeout and no request has succeeded since
+    /// it was acquired.
     pub(super) fn futile_lease(&self) -> Option<Account> {
         let tenure = self.summary.lock_holders.iter().rfind(|tenure| tenure.until.is_some())?;
         let end = self.next_notable(tenure.node, tenure.until?.0)?;
@@ -76,7 +78,8 @@ impl Run<'_> {
         Some(Account::of(self.timed_step(start)).then(Some(self.timed_step(end))))
     }
 
-    /// The step in which a client whose lease has expired during a fault finds out what has become of its work.
+    /// Returns the trace index of the action in which a client whose lease expired during a fault learns the
+    /// outcome of its work.
     pub(super) fn step_after_expiry(&self) -> Option<usize> {
         self.cluster.faults().iter().find_map(|fault| {
             let holders = &self.summary.lock_holders;
@@ -128,7 +131,8 @@ impl Run<'_> {
         }
     }
 
-    /// The first notable step of a node at or after a time.
+    /// Returns the trace index of the first protocol rule with importance `Notable` that `node` applies at or after
+    /// `since`.
     fn next_notable(&self, node: NodeId, since: Time) -> Option<usize> {
         let steps = Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Notable).at(node);
         self.cluster.trace().first(self.first_at(since)..usize::MAX, &steps, &mut |_, _| true)

@@ -1,4 +1,5 @@
-//! Explains a lost write by the pair of rounds that should have shared a node: its replication, and the change of leader.
+//! Explains a lost write in terms of the two rounds whose quorums should have overlapped: the write's replication
+//! and the leader election.
 
 use super::account::Account;
 use super::parting::Pair;
@@ -10,12 +11,12 @@ use crate::scenario::{Words, words};
 use crate::sim::{FaultSpec, FaultType, Kind};
 use crate::verdict::{Request, Tenure};
 
-/// The way of an acknowledged write to the other nodes.
+/// How an acknowledged write was replicated to the other nodes.
 struct Copies<'a> {
-    /// The node that acknowledges it, and the time.
+    /// The node that acknowledges the write, and when it does so.
     source: (NodeId, Time),
     round: Option<&'a Round>,
-    /// The nodes that receive it, each with the time.
+    /// The nodes that receive the write, with the arrival times.
     arrivals: Vec<(NodeId, Time)>,
 }
 
@@ -53,7 +54,7 @@ impl Reading<'_> {
         Some(Copies { source: (node, at), round, arrivals })
     }
 
-    /// The time at which a node that has missed a write first receives entries again.
+    /// Returns the time at which a node that missed a write next receives entries.
     fn catch_up(&self, copies: &Copies<'_>, node: NodeId) -> Option<Time> {
         let (trace, spec, round) = (self.run.cluster.trace(), self.run.cluster.spec(), copies.round?);
         let carries_entries = |one: &&Message| {
@@ -70,7 +71,7 @@ impl Reading<'_> {
         Some(self.run.time(later.find(|one| one.loss(trace).is_none())?.end?))
     }
 
-    /// Says that a node still waits for the confirmation of a write when it goes down.
+    /// Explains that a node crashes while it is still waiting for replicas to confirm a write.
     fn unanswered(&self, write: &Request, node: NodeId) -> Option<Words> {
         let round =
             self.all.rounds.iter().find(|round| {
@@ -90,7 +91,8 @@ impl Reading<'_> {
 }
 
 impl<'a> Run<'a> {
-    /// The crash that can erase what a node has stored at a time, before it leads.
+    /// Finds a crash that can erase a node's data between `from`, when the node stored it, and `until`, when the
+    /// node becomes leader.
     fn erasure(&self, node: NodeId, from: Time, until: Time) -> Option<&'a FaultSpec> {
         let crashes = self.cluster.faults().iter().filter(|fault| (from..until).contains(&fault.from));
         let own =
@@ -100,7 +102,8 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// The leader with which the cluster goes on without a write.
+    /// Returns the first later leader that never received `write`, or else the first that has crashed since the
+    /// write was sent.
     fn successor(&self, write: &Request, copies: &Copies<'_>) -> Option<Tenure> {
         let (leaders, (source, at)) = (&self.summary.leaders, copies.source);
         let own = leaders.iter().rposition(|leader| leader.node == source && leader.from.0 <= at)?;
@@ -113,7 +116,7 @@ impl<'a> Run<'a> {
         later.clone().find(lacks_it).or(later.clone().find(has_restarted)).copied()
     }
 
-    /// The next leader after the first replication of a write, if that is left unfinished, and whether that leader has the write.
+    /// If the first attempt to replicate `write` does not finish, returns the next leader and whether it has the write.
     fn next_leader(&self, write: &Request) -> Option<(&Tenure, bool)> {
         let (called, servers) = (write.operation.called, self.servers(write));
         let reading = self.read(called, write.timed_out?);
@@ -133,7 +136,7 @@ impl<'a> Run<'a> {
         Some((next, round.askers.contains(next.node) || reading.messages(round).any(arrives)))
     }
 
-    /// Says that the next leader finds an unfinished write in its log in only one of the runs.
+    /// Explains that the next leader has an unfinished write in its log in only one of the two runs.
     pub(super) fn other_next_leader(&self, write: &Request, original: &Run<'_>) -> Option<Account> {
         let ((now, has_it), (before, had_it)) =
             (self.next_leader(write)?, original.next_leader(original.summary.counterpart(write)?)?);
@@ -144,13 +147,13 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
 }))
     }
 
-    /// The node that takes over without a lost write.
+    /// Returns the node that becomes leader without having the lost `write`.
     pub(super) fn leader_without(&self, write: &Request) -> Option<NodeId> {
         let reading = self.read(write.operation.called, self.summary.end);
         Some(self.successor(write, &reading.copies(write)?)?.node)
     }
 
-    /// Why an acknowledged write is lost.
+    /// Explains why an acknowledged write is lost.
     pub(super) fn loss(&self, write: &Request) -> Option<Account> {
         let reading = self.read(write.operation.called, self.summary.end);
         let copies = reading.copies(write)?;
@@ -176,7 +179,7 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
             round: copies.round.and_then(|round| reading.shown(round)),
             ..Account::of(acknowledged)
         };
-        // A node that stops waiting says why.
+        // If the node stopped waiting for its replicas, quote its reason.
         let given_up =
             copies.round.and_then(Round::tally).filter(|tally| tally.result == RoundResult::Abandoned);
         account = account.then(
@@ -216,7 +219,9 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
         Some(account.blaming(fault).then(Some(clause)).then(self.electorate(successor, holders)))
     }
 
-    /// The notable rule of an event that is not about one value, as the acknowledgements that follow from it are.
+    /// Returns the trace index of the protocol rule that explains why a node stops waiting for its replicas in
+    /// `event`. This is the last notable rule without a value argument, which excludes the resulting
+    /// acknowledgements.
     fn giving_up(&self, event: u32) -> Option<usize> {
         let (trace, spec) = (self.cluster.trace(), self.cluster.spec());
         let is_general = |rule: Fact| {
@@ -228,7 +233,7 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
         })
     }
 
-    /// Says that a leader is elected by nodes of which none has the write.
+    /// Explains that none of the nodes that elect `leader` has the write.
     fn electorate(&self, leader: Tenure, holders: NodeSet) -> Option<Words> {
         let reading = self.read_around(leader.from.0);
         let count = &reading.ending_in(leader.from.1)?.tally()?.count;
@@ -242,8 +247,8 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
         })
     }
 
-    /// Why the node that acknowledges a write stays in charge with it. In the `original`, the `old` successor takes over
-    /// without it, because of the `blamed` faults.
+    /// Explains why the node that acknowledges a write remains leader and keeps the write. In the `original` run,
+    /// the `blamed` faults let the successor `old` take over without the write.
     fn no_takeover(&self, write: &Request, old: Tenure, blamed: &[FaultSpec], original: &Run<'_>) -> Account {
         let (source, request) = (write.operation.returned.map_or(old.node, |(_, node, _)| node), name(write));
         let (moved, kept) = (self.moved(blamed), self.kept(blamed));
@@ -279,7 +284,7 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
         why.unwrap_or_default().first(1).then(Some(clause))
     }
 
-    /// Why a write that the `original` loses is not lost in this run.
+    /// Explains why a write that is lost in the `original` run is not lost in this run.
     pub(super) fn rescue(&self, lost: &Request, original: &Run<'_>) -> Option<Account> {
         let write = self.summary.counterpart(lost)?;
         let [reading, before] = [self, original].map(|run| run.read(write.operation.called, run.summary.end));
@@ -323,7 +328,7 @@ false => words!("{node}, which lacks {request}, takes over at {ms} ms instead of
         let account =
             Account { round: copies.round.and_then(|round| reading.shown(round)), ..Account::of(event) };
         Some(match old_copies.holders(old.from.0).contains(node) {
-            // This node had the write in the original run too, so the difference is that it leads.
+            // This node had the write in the original run too. The difference is that it now becomes leader.
             true => {
                 let clause = words!(
                     "{node}, which has {request}, takes over at {ms} ms instead of {other}",

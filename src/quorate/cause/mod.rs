@@ -1,8 +1,10 @@
-//! Explains a finding by the [round](crate::rounds) that decided it.
+//! Explains the cause of a finding, such as an outage or a lost write, in terms of the [round](crate::rounds) that
+//! decided it.
 //!
-//! An explanation starts from the request, outage or result that a headline is about. It says what became of the missing
-//! votes, and then what the asker did, in the words of its own rule. A fault is named only if it stopped or delayed one of
-//! these messages, or stopped a node that was needed. If no round, message or lack of reach decides, there is no explanation.
+//! An explanation starts from the request, outage or result that a headline describes. It says what happened to the
+//! missing votes, and then quotes the protocol rule that the requester applied. A fault is mentioned only if it
+//! blocked or delayed one of these messages, or stopped a node that was needed. There is no explanation unless a
+//! round, a message or a loss of connectivity decided the finding.
 //!
 //! | Finding | Where the explanation starts |
 //! |---|---|
@@ -65,26 +67,28 @@ use run::Run;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The explanation of a finding. Its texts have the IDs of nodes, so pass them through [`crate::model::Names::apply`].
+/// The explanation of a finding, such as an outage or a lost write. Its texts contain node IDs, so pass them
+/// through [`crate::model::Names::apply`].
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Cause {
-    /// Its sentences, without capitals and full stops. There are none if the cause was not found.
+    /// The sentences of the explanation, without initial capitals or full stops. Empty if no cause was found.
     clauses: Vec<Words>,
-    /// The one of them that says why a round of an outage fails.
+    /// The sentence that says why a round fails during an outage.
     pub(crate) failure: Option<Words>,
-    /// The faults that it blames for the round, message or lack of reach that decided the finding. They may be of either run.
+    /// The faults blamed for the deciding round, message or loss of connectivity. They may belong to the original
+    /// or the edited run.
     pub faults: Vec<FaultSpec>,
-    /// The round that decided the finding.
+    /// The voting round whose result caused the outage, lost write or other outcome being explained.
     pub round: Option<DecidingRound>,
 }
 
-/// The causes of a run's outages that were asked for.
+/// A cache of the outage explanations that have been computed for a run.
 #[derive(Default)]
 struct OutageCauses(RefCell<Vec<(Period, Rc<Cause>)>>);
 
 impl Cause {
-    /// The explanation in sentences.
+    /// Returns the explanation as full sentences.
     #[must_use]
     pub fn text(&self, lang: Lang) -> String {
         // Chinese has a space after the name of a node, but none after a full-width parenthesis.
@@ -92,12 +96,13 @@ impl Cause {
         self.clauses.iter().map(sentence).collect::<Vec<_>>().join(lang.marks().space)
     }
 
-    /// The sentence about the round that keeps failing, if there is one.
+    /// Returns the sentence about the round that keeps failing, if there is one.
     pub(crate) fn failing_round(&self, lang: Lang) -> Option<String> {
         Some(explain::sentence(self.failure.as_ref()?.get(lang).to_owned(), lang))
     }
 
-    /// Why a finished run has an outage at a time; `None` if it has none. The answer is kept beside the run.
+    /// Explains the outage that a finished run has at time `at`, or returns `None` if there is none. The result is
+    /// cached with the run.
     #[must_use]
     pub fn of_outage(scenario: &Scenario, run: &dyn Cluster, at: Time) -> Option<Rc<Self>> {
         let summary = crate::verdict::RunSummary::finished(run)?;
@@ -113,7 +118,7 @@ impl Cause {
         known.iter().find(|(own, _)| *own == period).map(|(_, cause)| Rc::clone(cause))
     }
 
-    /// The explanation of an account. Its round is compared with the counterpart in the `other` run.
+    /// Finishes a draft explanation, pairing its deciding round with the counterpart in the `other` run.
     fn of(account: Account, other: Option<&Run<'_>>) -> Self {
         let Account { clauses, failure, faults, round, .. } = account;
         Self { clauses, failure, faults, round: round.map(|round| round.beside(other)) }

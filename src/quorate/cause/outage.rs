@@ -1,4 +1,5 @@
-//! Explains an outage: the faults that leave no node with what it needs, the round that keeps failing, and the step that ends it.
+//! Explains an outage: the faults that prevent every node from acknowledging writes, the round that keeps failing,
+//! and the step that ends the outage.
 
 use super::account::Account;
 use super::bar::Shown;
@@ -12,10 +13,10 @@ use crate::sim::{FaultSpec, Kind, Progress, Sieve};
 use crate::verdict::{Connectivity, Outage, RunSummary, Tenure};
 use std::sync::Arc;
 
-/// The most time and events for which a run is computed again to see what happens after its end.
+/// The maximum simulated time by which a stuck run is extended to see what happens after its end.
 const CONTINUED_FOR: Span = Span::ms(60_000);
 const CONTINUED_MAX: u32 = 32_000;
-/// The most failed rounds that are examined.
+/// The maximum number of failed voting rounds to examine when explaining an outage.
 const ROUNDS_MAX: usize = 12;
 /// The maximum number of faults that are examined.
 const FAULTS_EXAMINED_MAX: usize = 16;
@@ -32,7 +33,8 @@ impl<'a> Run<'a> {
         self.outage_unlike(period, None)
     }
 
-    /// The same. A failure that is `known` from another run gives way to a round that a fault only delays.
+    /// Explains a period of an outage. If the round failure is already `known` from another run, prefers a round
+    /// that a fault only delays.
     pub(super) fn outage_unlike(&self, period: &Period, known: Option<&Words>) -> Option<Account> {
         let is_own = |outage: &&Outage| outage.shard == period.shard && outage.covers(period.from);
         let outage = self.summary.outages.iter().find(is_own)?;
@@ -53,7 +55,7 @@ impl<'a> Run<'a> {
         let period = &self.lasting_part(period);
         let (origin, mut faults) = self.faults_behind(outage, period);
         let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
-        // An election that follows another period only comes that late because of it.
+        // If the election follows an earlier period of the outage, that period is what delayed it.
         let main = if is_leaderless && origin.cause.without_elections() != OutageCause::NoLeader {
             &origin
         } else {
@@ -61,7 +63,7 @@ impl<'a> Run<'a> {
         };
         // A round that is won when the period ends has been failing until then.
         let last = if main.until < self.summary.end { Time(main.until.0 - 1) } else { main.until };
-        // Where the model of reach knows what is missing, a round that fails for another reason is beside the point.
+        // If the connectivity analysis identifies the cause, ignore rounds that fail for other reasons.
         let is_misconfigured = main.cause == OutageCause::WaitingForReplica(NodeSet::EMPTY);
         let is_open_question =
             faults.is_empty() && !is_misconfigured || main.cause.without_elections() == OutageCause::NoLeader;
@@ -94,7 +96,7 @@ impl<'a> Run<'a> {
         let failure = is_known.then(delayed).flatten().or(failure);
         let is_told =
             |fault: &&FaultSpec| failure.as_ref().is_some_and(|failure| failure.faults.contains(fault));
-        // A failing election does not say what has become of the leader.
+        // A failed election does not explain what happened to the previous leader.
         let is_election = |failure: &Account| {
             is_leaderless && main == period && !failure.round.as_ref().is_some_and(Shown::is_replication)
         };
@@ -132,8 +134,8 @@ impl<'a> Run<'a> {
             .or_else(|| self.missed_deadline(period))
     }
 
-    /// The step that a node keeps taking during a period, and that no node has taken before the outage. Where no election begins,
-    /// this says why.
+    /// Describes a protocol action that a node keeps repeating during `period`, and that no node performed before
+    /// the outage. If no election starts, this action explains why.
     fn repeated_step(&self, outage: &Outage, period: &Period) -> Option<Account> {
         let (trace, steps) =
             (self.cluster.trace(), Sieve::of(&[]).and_rules(self.cluster.spec(), Notice::Step));
@@ -157,8 +159,8 @@ impl<'a> Run<'a> {
         Some(Account::of(self.step(step)))
     }
 
-    /// A period from the last repair on, if it began with a fault that has ended since, and other faults keep it going to the end
-    /// of the run or withhold the quorum for most of it.
+    /// Trims `period` to start when the last of its initial faults is repaired. This applies only if other faults
+    /// then prolong the outage to the end of the run, or prevent a quorum for most of the period.
     fn lasting_part(&self, period: &Period) -> Period {
         let repairs = self.faults_at_start(period).into_iter().filter_map(|fault| fault.until);
         let lasts = |at: &Time| {
@@ -171,7 +173,8 @@ impl<'a> Run<'a> {
         later.filter(|later| !self.faults_at_start(later).is_empty()).unwrap_or(*period)
     }
 
-    /// Says that the links are too slow for a quorum in a period without a leader, and names the fault if one is to blame.
+    /// Explains that the links are too slow to form a quorum during a leaderless period, and names the responsible
+    /// fault, if any.
     fn slow_links(&self, period: &Period) -> Option<Account> {
         let (faults, shards) = (self.cluster.faults(), &self.summary.shards);
         let starts =
@@ -195,7 +198,7 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Explains the outage in which the run ends if it continues without new faults.
+    /// Extends a stuck run without new faults, and explains the outage in which it ends.
     fn continued(&self) -> Option<Account> {
         let (end, mut longer) = (self.summary.end, self.scenario.clone());
         if !self.summary.is_stuck()
@@ -211,7 +214,7 @@ impl<'a> Run<'a> {
         while cluster.advance(CONTINUED_SLICE) == Progress::Running
             && cluster.trace().events() < CONTINUED_MAX
         {}
-        // While another run is being computed, the scenario is not that of this one.
+        // While a replacement run is being computed, the scenario does not match this run.
         cluster.trace().parts_from(self.cluster.trace()).is_none_or(|at| at >= end).then_some(())?;
         let run = Run::with_summary(&longer, &*cluster, Arc::new(RunSummary::observed(&*cluster)));
         let mut account =
@@ -221,8 +224,9 @@ impl<'a> Run<'a> {
         Some(Account { round: None, failure: None, ..account })
     }
 
-    /// The faults behind a period of an outage, by the model of reach. If the nodes have adapted to them by then, they are
-    /// those of an earlier period, which is returned with them.
+    /// Returns the faults that cause an outage period, according to the connectivity analysis. If the nodes have
+    /// adapted to them by then, the faults come from an earlier period. The period that they come from is returned
+    /// too.
     pub(super) fn faults_behind(&self, outage: &Outage, period: &Period) -> (Period, Vec<&'a FaultSpec>) {
         let earlier =
             Vec::from_iter(Period::all(outage).take_while(|own| own.until <= period.from).chain([*period]));
@@ -233,7 +237,8 @@ impl<'a> Run<'a> {
         found.find(|(_, faults)| !faults.is_empty()).unwrap_or((*period, Vec::new()))
     }
 
-    /// The faults without any one of which the nodes could acknowledge a write at the start of a period, or else would lack less.
+    /// Returns each fault whose removal would let the nodes acknowledge a write at the start of `period`. If there
+    /// is none, returns the faults whose removal would change the outage's cause.
     fn faults_at_start(&self, period: &Period) -> Vec<&'a FaultSpec> {
         let state = Connectivity::at(self.cluster, !self.summary.leaders.is_empty(), period.from);
         let lack = |state: &Connectivity<'_>| {
@@ -255,7 +260,7 @@ impl<'a> Run<'a> {
         };
         let has_decisive = effects.iter().any(|(_, without)| is_decisive(without));
         effects.retain(|(_, without)| if has_decisive { is_decisive(without) } else { *without != cause });
-        // A leader that was elected in spite of all these faults does not lose its office because of them.
+        // A leader that was elected despite all these faults cannot have lost its leadership because of them.
         let leader = self
             .summary
             .leaders
@@ -269,7 +274,7 @@ impl<'a> Run<'a> {
         effects.into_iter().map(|(fault, _)| fault).take(FAULTS_NAMED_MAX).collect()
     }
 
-    /// Says who is in doubt until the end of a period.
+    /// Describes which transaction participants remain in doubt until the end of a period.
     pub(super) fn doubt(&self, from: Time, until: Time) -> Option<Words> {
         let is_blocked = |own: &&Tenure| own.from.0 < until && own.until.is_none_or(|(at, _)| at >= until);
         let is_up = |node: &NodeId| self.stop_of(*node, (from, from)).is_none();
@@ -280,7 +285,8 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// Says what the nodes lack because of some faults, or else by which step a leader has left.
+    /// Explains what the cluster lacks because of `faults`, such as a leader or a quorum. If there are no faults,
+    /// describes the step in which the leader stepped down.
     fn lack(&self, period: &Period, faults: &[&FaultSpec]) -> Option<Account> {
         let cause = Words::each(|lang| explain::cause(period.cause, lang));
         let is_leaderless = period.cause.without_elections() == OutageCause::NoLeader;
@@ -336,7 +342,7 @@ impl<'a> Run<'a> {
         Some(Account::of(clause).blaming(faults.iter().copied()).then(step))
     }
 
-    /// The reason that a liveness check gives, if the run ends with this period.
+    /// Returns the reason given by a failed liveness check, if `period` lasts until the end of the run.
     fn missed_deadline(&self, period: &Period) -> Option<Account> {
         let witness = &self.cluster.stuck().last().filter(|_| period.until == self.summary.end)?.witness;
         Some(Account::of(as_clause(&|lang| witness.sentence(lang))))
@@ -344,7 +350,7 @@ impl<'a> Run<'a> {
 }
 
 impl Reading<'_> {
-    /// The round that is won in an event.
+    /// Returns the round that is won during the given trace event.
     pub(super) fn ending_in(&self, event: u32) -> Option<&Round> {
         let trace = self.run.cluster.trace();
         let ends = |round: &&Round| {
@@ -354,7 +360,8 @@ impl Reading<'_> {
         self.all.rounds.iter().find(ends)
     }
 
-    /// Explains the last attempt to form a primary component since a time, if it has too few votes and leads to this period.
+    /// Explains the last attempt to form a primary component at or after `since`, if the attempt has too few votes
+    /// and leads to the outage in `period`.
     fn refused_component(&self, since: Time, period: &Period) -> Option<Account> {
         let is_own = |round: &&Round| {
             round.kind.is_some_and(|kind| kind.needs == Needs::Component)
@@ -369,8 +376,9 @@ impl Reading<'_> {
         self.failure(round)
     }
 
-    /// Explains the failed round of a period that comes closest to its quorum. Without a quorum, one that nobody refuses shows best
-    /// what is missing, and one that has ended says more than an open one.
+    /// Explains the failed round in `period` that comes closest to a quorum. If the cluster has no quorum, a round
+    /// that no node rejects best shows what is missing. A finished round is more informative than one that is still
+    /// open.
     fn failure_in(&self, period: &Period, fits: &dyn Fn(&Account) -> bool) -> Option<Account> {
         let lacks = |round: &Round| {
             let tally = round

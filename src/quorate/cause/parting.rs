@@ -1,4 +1,4 @@
-//! Finds the round or the message in which two runs part on their way to different results.
+//! Finds the round or message at which two runs with different results diverge.
 
 use super::account::{Account, weighted};
 use super::run::{Reading, Run, at_ms, nodes};
@@ -9,11 +9,12 @@ use crate::scenario::words;
 use crate::sim::{FaultSpec, Kind, Sieve};
 use crate::verdict::Tenure;
 
-/// The same part of the edited run and of its original.
+/// The message rounds of the edited run and of the original run around the same time, used to find where the runs
+/// diverge.
 pub(super) struct Pair<'a> {
     pub now: Reading<'a>,
     pub before: Reading<'a>,
-    /// The time of the finding. Later rounds cannot have caused it.
+    /// The time of the difference to explain. Later rounds cannot have caused it.
     until: Time,
 }
 
@@ -22,12 +23,13 @@ impl<'a> Pair<'a> {
         Self { now: edited.read_around(until), before: original.read_around(until), until }
     }
 
-    /// Also considers the rounds up to a later time, as far as they were read.
+    /// Lets rounds up to `until` count as causes of the difference between the runs. No additional trace records
+    /// are read.
     pub(super) const fn extend_to(&mut self, until: Time) {
         self.until = until;
     }
 
-    /// The rounds with a tally that both runs have.
+    /// Returns the voting rounds that occur in both runs, as (edited, original) pairs.
     fn rounds(&self) -> impl DoubleEndedIterator<Item = (&Round, &Round)> + Clone {
         let own = self
             .now
@@ -45,8 +47,9 @@ impl<'a> Pair<'a> {
         })
     }
 
-    /// Explains where the runs part. `deciding` is the round of the edited run that fixes the finding. If its voters answer
-    /// as before, the search goes back: to a round with another result, another leader, or a message that only one run delivers.
+    /// Explains where the runs diverge. `deciding` is the round of the edited run that determines the result. If
+    /// its voters reply as in the original run, looks for an earlier difference: a round with a different result, a
+    /// different leader, or a message that only one run delivers.
     pub(super) fn parting(&self, deciding: Option<&Round>) -> Option<Account> {
         let deciding =
             deciding.and_then(|round| Some((round, self.before.find(self.now.key(round), false)?)));
@@ -74,7 +77,8 @@ impl<'a> Pair<'a> {
             })
     }
 
-    /// Explains a round by an earlier message with a value, if that only reaches one of its voters in the original run.
+    /// Explains a round's result by an earlier message that carries a value to one of its voters, but arrives only
+    /// in the original run.
     pub(super) fn missed_value(&self, round: &Round) -> Option<Account> {
         let (run, original) = (self.now.run, self.before.run);
         let voters = self.before.find(self.now.key(round), false)?.tally()?.count.yes;
@@ -97,7 +101,7 @@ impl<'a> Pair<'a> {
         })
     }
 
-    /// Explains the first round that ends otherwise.
+    /// Explains the first round whose result differs between the runs.
     pub(super) fn other_results(&self) -> Option<Account> {
         self.rounds().find_map(|(now, before)| self.other_result(now, before))
     }
@@ -116,7 +120,7 @@ impl<'a> Pair<'a> {
         })
     }
 
-    /// Explains a round that only one of the runs wins.
+    /// Explains a round that is won in only one of the runs, or that fails in both but reaches different nodes.
     fn other_result(&self, now: &Round, before: &Round) -> Option<Account> {
         match (now.is_won(), before.is_won()) {
             (false, true) => self.now.failure(now),
@@ -131,7 +135,8 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// Says that a round which fails in both runs now reaches a node with its entry, which the next leader can find there.
+    /// Explains that a replication round that fails in both runs reaches an additional node in the edited run,
+    /// where the next leader can find its entry.
     fn other_receiver(&self, now: &Round, before: &Round) -> Option<Account> {
         let arrives = |run: &Run<'_>, one: &Message| {
             one.part == Part::Request && one.end.is_some() && one.loss(run.cluster.trace()).is_none()
@@ -147,7 +152,7 @@ impl<'a> Pair<'a> {
         Some(Account { round: self.now.shown(now), ..self.arrival(message, fault)? })
     }
 
-    /// Says that a message of the edited run arrives, in relation to a fault that used to stop it.
+    /// Explains that a message arrives in the edited run, and why `fault` no longer blocks it.
     fn arrival(&self, message: &Message, fault: Option<&FaultSpec>) -> Option<Account> {
         let (run, at) = (self.now.run, self.now.run.time(message.end?));
         let clause =
@@ -155,7 +160,7 @@ impl<'a> Pair<'a> {
         Some(run.despite(fault, at, Account::of(clause)))
     }
 
-    /// Explains the first request that finds its node down in only one of the runs.
+    /// Explains the first client request that fails to reach its node in only one of the runs.
     fn other_request(&self) -> Option<Account> {
         let (run, original) = (self.now.run, self.before.run);
         run.summary.requests.iter().take_while(|own| own.operation.called <= self.until).find_map(|own| {
@@ -169,7 +174,7 @@ impl<'a> Pair<'a> {
         })
     }
 
-    /// Says that another node takes over than in the original run, and by which rule.
+    /// Explains that a different node becomes leader than in the original run, and why.
     pub(super) fn other_leader(&self) -> Option<Account> {
         let (run, original) = (self.now.run, self.before.run);
         let mut leaders = run
@@ -199,7 +204,7 @@ impl<'a> Pair<'a> {
         };
         let election = self.now.ending_in(now.from.1);
         let account = Account { round: election.and_then(|round| self.now.shown(round)), ..account };
-        // Without a fault at either node, and with the same weights, it is a race of timers.
+        // If neither node has a fault and the weights are unchanged, a race between timers decides the election.
         let trace = run.cluster.trace();
         let start = &trace.event(election.map_or(now.from.1, |round| trace.event_of(round.start)))[0];
         let is_race =
@@ -220,7 +225,8 @@ impl<'a> Pair<'a> {
         Some(account.then(race.or_else(|| Some(run.step(run.rule_in(now.from.1)?)))))
     }
 
-    /// Explains a round that proposes another value by the votes that have fixed this value.
+    /// Explains why a round proposes a different value than in the original run, by describing the earlier votes
+    /// that determined the value.
     fn other_preparation(&self, round: &Round) -> Option<Account> {
         let old = self.before.find(self.now.key(round), false)?;
         let now = self
@@ -235,7 +241,8 @@ impl<'a> Pair<'a> {
         ))))
     }
 
-    /// Explains a round that counts other voters, because a fault keeps one out or because the weights differ.
+    /// Explains why a round counts different voters in the two runs. Either a fault excludes a voter, or the
+    /// weights differ.
     fn other_voters(&self, now: &Round, before: &Round) -> Option<Account> {
         let (tally, old) = (now.tally()?, before.tally()?);
         let kept_out = |reading: &Reading<'a>, round: &Round, counted: NodeSet| {
@@ -263,7 +270,7 @@ impl<'a> Pair<'a> {
         })
     }
 
-    /// Says that a round is won with other votes than in the original run.
+    /// Explains that a round is won with votes from different nodes than in the original run.
     fn counted(&self, now: &Round, before: &Round) -> Option<Account> {
         let (tally, old) = (now.tally()?, before.tally()?);
         let clause = words!(
@@ -275,7 +282,7 @@ impl<'a> Pair<'a> {
             voters = weighted(&tally.count),
             others = nodes(old.count.yes)
         );
-        // If a voter reports something else than before, the runs have parted earlier.
+        // If a voter's reply differs from its reply in the original run, the runs diverged earlier.
         let grant = |reading: &Reading<'_>, round: &Round, voter: NodeId| {
             reading
                 .messages(round)
@@ -291,8 +298,8 @@ impl<'a> Pair<'a> {
             .then(|| Account { round: self.now.shown(now), ..Account::of(clause) })
     }
 
-    /// Explains the first message that is stopped in only one of the runs, among those of rounds that are won without it or among
-    /// the others.
+    /// Explains the first message that is blocked in only one of the runs. `is_spare` selects either the messages
+    /// whose round is won without them, or all other messages.
     fn other_message(&self, is_spare: bool) -> Option<Account> {
         let first = |own: &Reading<'a>, other: &Reading<'a>| {
             let is_won =
@@ -338,8 +345,8 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// Follows the message that an event of one run sends or receives into the other run, if a stopped or slow node makes it
-    /// arrive at another time.
+    /// Explains that a message that `event` sends or receives arrives at a different time in the other run, because
+    /// a node is stopped or slow.
     pub(super) fn other_arrival(&self, event: u32, is_of_original: bool) -> Option<Account> {
         let (own, other) = if is_of_original { (&self.before, &self.now) } else { (&self.now, &self.before) };
         let trace = own.run.cluster.trace();
@@ -372,7 +379,8 @@ impl<'a> Pair<'a> {
 }
 
 impl Reading<'_> {
-    /// The message of this run that has the same sender, receiver and kind as one of another run, and the same time or number.
+    /// Finds the counterpart of a message from another run. It has the same sender, receiver and kind, and the same
+    /// send time or sequence number.
     fn twin(&self, other: &Reading<'_>, message: &Message) -> Option<&Message> {
         let name = |run: &Run<'_>, one: &Message| {
             run.cluster.trace().message(run.record(one.sent), run.cluster.spec())
@@ -388,7 +396,7 @@ impl Reading<'_> {
             .or_else(|| alike.clone().find(|one| name(self.run, one) == Some(wanted)))
     }
 
-    /// Names a message within a sentence.
+    /// Returns a noun phrase for a message, with its label, sender and receiver.
     pub(super) fn message(&self, message: &Message) -> crate::scenario::Words {
         let (label, Message { from, to, .. }) = (self.text(&|texts| texts.label(message)), *message);
         match message.part {
@@ -399,7 +407,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Says what stops a message.
+    /// Explains why a message is not delivered.
     pub(super) fn stopped(&self, message: &Message, gap: Gap<'_>) -> Account {
         let (what, ms) = (self.message(message), at_ms(self.run.time(message.sent)));
         let clause = match gap.fault() {
@@ -424,7 +432,8 @@ impl Run<'_> {
         word.args.iter().any(|(_, kind)| *kind == ArgKind::Value)
     }
 
-    /// The leader at a time and the last arrival of its messages at a node, if no message between them has been lost since.
+    /// Returns the leader at time `at` and the time when `node` last received a message from it, provided that no
+    /// message between them has been lost since.
     pub(super) fn silent_leader(&self, node: NodeId, at: Time) -> Option<(NodeId, Time)> {
         let shard = self.summary.shards.iter().find(|shard| shard.contains(node))?;
         let leads = |leader: &&Tenure| {

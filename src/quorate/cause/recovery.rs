@@ -1,4 +1,4 @@
-//! Tells the step or the election that ends an outage.
+//! Describes the step or election that ends an outage.
 
 use super::account::Account;
 use super::run::{Run, at_ms};
@@ -10,7 +10,8 @@ use crate::sim::{Detail, Kind, Record, Sieve};
 use crate::verdict::Outage;
 
 impl Run<'_> {
-    /// The step of a node that ends an outage with this period. The end of a fault needs no sentence.
+    /// Describes the step or election that ends this period of an outage. Returns `None` if the period ends because
+    /// a fault ends, which needs no explanation.
     pub(super) fn ending(&self, outage: &Outage, period: &Period) -> Option<Account> {
         let successor = self
             .summary
@@ -74,7 +75,8 @@ impl Run<'_> {
         manual.or_else(|| Some(self.timed_step(self.decision_behind(event)?))).map(Account::of)
     }
 
-    /// The last arrival at a node before its timeout, if that is the last message of a leader that a fault silences.
+    /// Returns the last message that `node` receives before its timeout, if the sender is a leader that a fault
+    /// then stops or cuts off.
     fn last_heartbeat(&self, node: NodeId, timeout: Time) -> Option<&Record> {
         let inputs = Sieve::of(&[Kind::Arrive, Kind::Boot]).at(node);
         let last =
@@ -90,7 +92,8 @@ impl Run<'_> {
         (last.kind == Kind::Arrive && last.peer == leader.node && last.peer != node).then_some(last)
     }
 
-    /// The rule that decides what happens in an event: that of the node whose message begins it, if that is notable.
+    /// Returns the trace index of the protocol rule that best explains `event`. Prefers the rule applied by the
+    /// sender of the triggering message, if that rule is notable.
     pub(super) fn decision_behind(&self, event: u32) -> Option<usize> {
         let sender = self.trigger(event).and_then(|sent| self.rule_beside(sent));
         let notable = |rule: &usize| self.notice(*rule) == Notice::Notable;

@@ -1,4 +1,4 @@
-//! Explains a request that fails or is slow, by the round that it waited for.
+//! Explains why a client request fails or is slow, in terms of the round that it waited for.
 
 use super::account::Account;
 use super::run::{Reading, Run, at_ms, joined, nodes};
@@ -9,7 +9,7 @@ use crate::scenario::{Words, words};
 use crate::sim::{Detail, FaultSpec, Kind, Record, Sieve};
 use crate::verdict::{Request, RequestOutcome};
 
-/// The most rounds during a request that are examined.
+/// The maximum number of failed voting rounds, or of retries, to examine when explaining one client request.
 const ROUNDS_MAX: usize = 12;
 
 pub(super) fn name(request: &Request) -> Words {
@@ -17,13 +17,13 @@ pub(super) fn name(request: &Request) -> Words {
 }
 
 impl Run<'_> {
-    /// The time from the call of a request to its first timeout, or else to its end.
+    /// Returns the period from sending a request to its first timeout, or to its end if it does not time out.
     fn wait(&self, request: &Request) -> (Time, Time) {
         let gives_up = request.timed_out.filter(|_| request.outcome != RequestOutcome::Refused);
         (request.operation.called, gives_up.or(request.ended()).unwrap_or(self.summary.end))
     }
 
-    /// The nodes to which a request is sent while it waits, each with the time.
+    /// Returns the target node and send time of each attempt during a request's waiting period.
     fn attempts(&self, request: &Request) -> Vec<(NodeId, Time)> {
         let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
         let calls = trace
@@ -38,7 +38,7 @@ impl Run<'_> {
             .collect()
     }
 
-    /// The nodes to which a request is sent, and the one that answers it.
+    /// Returns the nodes to which a request is sent, and the node that replies.
     pub(super) fn servers(&self, request: &Request) -> NodeSet {
         let answering = request
             .operation
@@ -48,14 +48,14 @@ impl Run<'_> {
         self.attempts(request).into_iter().map(|(node, _)| node).chain(answering).collect()
     }
 
-    /// Why a request is refused, times out or takes long.
+    /// Explains why a request is rejected, times out or is slow.
     pub(super) fn request(&self, request: &Request) -> Option<Account> {
         let (wait, servers) = (self.wait(request), self.servers(request));
         let reading = self.read(wait.0, wait.1);
         let is_own =
             |round: &Round| !round.askers.and(servers).is_empty() && self.time(round.start) >= wait.0;
         let is_disturbed = request.is_disturbed() || request.ended().is_none();
-        // A client that is never answered does not retry either, so its node has lost the request.
+        // If a request neither ends nor times out, the client does not retry, so its node must have lost it.
         let is_dropped = |_: &Account| request.ended().is_none() && request.timed_out.is_none();
         self.undelivered(request)
             .or_else(|| self.stop_during(request).filter(is_dropped))
@@ -72,7 +72,8 @@ impl Run<'_> {
             .or_else(|| reading.longest(wait, &|_| true))
     }
 
-    /// Explains a request by a later round, if the first one that fails for it fails without any fault in the `original` run.
+    /// Explains a request's failure by a later round, if its first failed round also fails in the `original` run
+    /// without any fault.
     pub(super) fn new_failure(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (wait, first) = (
             (request.operation.called, request.ended().unwrap_or(self.summary.end)),
@@ -87,7 +88,7 @@ impl Run<'_> {
         })
     }
 
-    /// Says that a request is answered so late that a later write comes first.
+    /// Explains that a request completes so late that a later write takes effect first.
     pub(super) fn overtaken(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, before) = (request.ended()?, original.summary.counterpart(request)?.ended()?);
         let is_between = |one: &&Request| {
@@ -103,7 +104,7 @@ impl Run<'_> {
         )))
     }
 
-    /// Says that a request and a write are answered in the opposite order in the original run.
+    /// Explains that a request and a write complete in the opposite order to the original run.
     pub(super) fn reordered(&self, request: &Request, original: &Run<'_>) -> Option<Account> {
         let (at, before) = (request.ended()?, original.summary.counterpart(request)?.ended()?);
         self.summary.requests.iter().filter(|one| one.is_write()).find_map(|write| {
@@ -119,7 +120,7 @@ impl Run<'_> {
         })
     }
 
-    /// Says why there is no leader yet when a request is sent.
+    /// Explains why no leader has been elected yet when a request is sent.
     fn late_start(&self, request: &Request) -> Option<Account> {
         let first = self.summary.leaders.first().filter(|first| first.from.0 > request.operation.called)?;
         let clause = words!(
@@ -131,7 +132,7 @@ impl Run<'_> {
         Some(failure.first(1).then(Some(clause)))
     }
 
-    /// Each retry of a request, as if it were a request of its own.
+    /// Returns each retry of a request as a separate request.
     fn retries(&self, request: &Request) -> Vec<Request> {
         let history = self.cluster.history();
         let place = history.place(request.operation.command.request);
@@ -148,8 +149,8 @@ impl Run<'_> {
             .collect()
     }
 
-    /// Completes the `plain` account of a request's first attempt. If that meets the same obstacle in both runs, the difference
-    /// is in how the request gets past it.
+    /// Extends `plain`, which explains a request's first attempt. If that attempt fails in the same way in both
+    /// runs, explains how the retries differ instead.
     pub(super) fn other_retries(
         &self,
         request: &Request,
@@ -195,7 +196,7 @@ impl Run<'_> {
         obstacle.or_else(|| step().filter(|_| now == before)).or(plain)
     }
 
-    /// Says how long the retries of a request wait for nodes that cannot receive them.
+    /// Describes how much time a client spends on retries to unreachable nodes.
     fn detour(&self, request: &Request) -> Option<Words> {
         let mut lost = self.retries(request);
         lost.retain(|retry| self.undelivered(retry).is_some());
@@ -216,7 +217,7 @@ impl Run<'_> {
         words!("{request} is sent to {node} at {ms} ms, but {state}", request, node, ms = at_ms(at), state)
     }
 
-    /// Says that the node which is asked cannot receive the request.
+    /// Explains that the node that the client contacts cannot receive the request.
     fn undelivered(&self, request: &Request) -> Option<Account> {
         let (node, at) = *self.attempts(request).last().filter(|_| request.timed_out.is_some())?;
         let client = self.cluster.plan().clients.get(usize::from(request.operation.command.request.client.0));
@@ -228,7 +229,7 @@ impl Run<'_> {
         is_lost.then(|| Account::of(self.sent_in_vain(request, (node, at), fault)).blaming([fault]))
     }
 
-    /// Says that a node which has the request stops before it replies.
+    /// Explains that the node handling a request crashes or pauses before it replies.
     pub(super) fn stop_during(&self, request: &Request) -> Option<Account> {
         let (node, at) = *self.attempts(request).last()?;
         let fault = self.stop_of(node, (at, self.wait(request).1)).filter(|fault| self.is_relevant(fault))?;
@@ -260,7 +261,7 @@ impl Run<'_> {
         (!is_answered).then(|| Account::of(self.sent_in_vain(request, (node, at), fault)).blaming([fault]))
     }
 
-    /// Says that a request waits for a lock whose holder has stopped.
+    /// Explains that a request waits for a lock whose holder has crashed or paused.
     fn stopped_holder(&self, request: &Request) -> Option<Account> {
         let (from, until) = self.wait(request);
         self.summary.lock_holders.iter().filter(|holder| holder.from.0 < until).find_map(|holder| {
@@ -277,7 +278,8 @@ impl Run<'_> {
         })
     }
 
-    /// The last rule of the node that answers a request, or else of the one that is asked last.
+    /// Returns the trace index of the last non-routine protocol rule applied by the node that replies to a request
+    /// or, without a reply, by the last node contacted.
     fn last_step(&self, request: &Request) -> Option<usize> {
         let (trace, (from, until)) = (self.cluster.trace(), self.wait(request));
         let answering = request.operation.returned.filter(|(at, ..)| *at == until).map(|(_, node, _)| node);
@@ -288,7 +290,8 @@ impl Run<'_> {
         self.rule_beside(last?)
     }
 
-    /// Says why a node refuses a request: because of a round, or else by a rule of its own and the faults that lead to it.
+    /// Explains why a node rejects a request, citing either a failed round, or the node's rule and the faults that
+    /// trigger it.
     fn refusal(&self, request: &Request, reading: &Reading<'_>) -> Option<Account> {
         (request.outcome == RequestOutcome::Refused).then_some(())?;
         reading.first_failure(self.wait(request), &|_| true).or_else(|| {
@@ -299,7 +302,8 @@ impl Run<'_> {
         })
     }
 
-    /// Explains the period of an outage that takes most of a request's wait. An imminent one is itself explained by requests.
+    /// Explains the outage period that overlaps most with a request's wait. Skips placeholder outages, which stand
+    /// for a run that is stuck at its end, because those are themselves explained by requests.
     fn outage_during(&self, request: &Request) -> Option<Account> {
         let (from, until) = self.wait(request);
         let shared = |period: &Period| period.until.min(until).0.saturating_sub(period.from.max(from).0);
@@ -316,7 +320,8 @@ impl Run<'_> {
 }
 
 impl Reading<'_> {
-    /// Explains the first failing round within a period that passes a test. Later ones only repeat it, or follow from it.
+    /// Explains the first failed round within a period that satisfies `is_wanted`. Later failures only repeat it or
+    /// follow from it.
     fn first_failure(
         &self,
         (from, until): (Time, Time),
@@ -332,7 +337,8 @@ impl Reading<'_> {
         failed.take(ROUNDS_MAX).find_map(|round| self.failure(round))
     }
 
-    /// The longest round that is won since a time and passes a test, with the voter that completes it.
+    /// Returns the longest successful round from `from` onwards that satisfies `is_wanted`, and the voter that
+    /// completes its quorum.
     pub(super) fn slowest(&self, from: Time, is_wanted: &dyn Fn(&Round) -> bool) -> Option<(&Round, NodeId)> {
         let within = self.all.rounds.iter().filter(|round| round.is_won() && self.period(round).0 >= from);
         let round = within
@@ -344,7 +350,8 @@ impl Reading<'_> {
         Some((round, last.from))
     }
 
-    /// Says for whose vote the longest round within a period waits, if that round takes most of the period or a fault delays it.
+    /// Explains whose vote the longest round within a period waits for, if that round takes more than a third of
+    /// the period or a fault delays it.
     pub(super) fn longest(
         &self,
         (from, until): (Time, Time),
@@ -377,7 +384,7 @@ impl Reading<'_> {
             };
             clause = words!("{clause}: {reason}", clause, reason);
         }
-        // The asker only waits for this vote because others cannot come.
+        // The requester needs this vote only because other votes cannot arrive.
         let mut missing = self.gaps(round);
         missing.retain(|(_, gap)| gap.fault().is_some_and(|own| own.from <= period.1 && Some(own) != fault));
         let (others, blamed) = self.obstacles(round, &missing).unzip();

@@ -1,11 +1,12 @@
-//! Explains what the quorum rules tolerate, from the weights and thresholds alone.
+//! Explains the fault tolerance of the quorum rules, using only the weights and thresholds.
 
 use super::run::nodes;
 use crate::explain::{Effect, Fact, listed};
 use crate::scenario::{Words, words};
 use crate::verdict::Configuration;
 
-/// Says why the quorum rules have a property, which is better or worse than in the original run.
+/// Explains a property of the quorum configuration, such as the number of crashes that it tolerates. `effect` says
+/// whether the edit made that property better or worse.
 pub(super) fn explain(fact: &Fact, effect: Effect, rules: &Configuration) -> Option<Words> {
     if let Fact::LoneForker(Some(node)) = *fact {
         Some(words!("two quorums may have only {node} in common, and it could cast conflicting votes", node))

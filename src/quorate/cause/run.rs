@@ -1,4 +1,4 @@
-//! A finished run, with the faults that can be blamed and the rules that can be quoted.
+//! Queries on a finished run that find the faults and protocol rules for an explanation to cite.
 
 use crate::explain::{impairment, ms};
 use crate::model::picture::Layout;
@@ -10,7 +10,8 @@ use crate::verdict::{Impairment, RunSummary};
 use crate::view::{self, sequence::window};
 use std::sync::Arc;
 
-/// The pages of the trace that are read for one explanation, so that its cost does not depend on the length of the run.
+/// How much of the trace to read for one explanation, in pages of a sequence diagram. The limit keeps the cost
+/// independent of the run's length.
 const PAGES: f64 = 3.0;
 /// The pages of the trace that are read before or after a point in time, to include the rounds in progress at it.
 const CONTEXT_PAGES: f64 = 1.0;
@@ -20,21 +21,21 @@ pub(super) struct Run<'a> {
     pub cluster: &'a dyn Cluster,
     pub summary: Arc<RunSummary>,
     pub layout: Layout,
-    /// Whether it is the original of an edited run.
+    /// Whether this is the original run rather than the edited run.
     pub is_original: bool,
-    /// The faults without which the finding is the same. They are never named.
+    /// The faults whose removal does not change the outcome being explained. Explanations never mention them.
     pub irrelevant: Vec<FaultSpec>,
-    /// The faults of the original run, if this is an edited one.
+    /// The faults of the original run, if this is the edited run.
     pub former: &'a [FaultSpec],
 }
 
-/// The rounds of a part of a run.
+/// The rounds within a window of a run's trace.
 pub(super) struct Reading<'a> {
     pub run: &'a Run<'a>,
     pub all: Rounds,
 }
 
-/// A time in whole ms.
+/// Converts a time to whole milliseconds.
 pub(super) fn at_ms(at: Time) -> u64 {
     ms(Span(at.0))
 }
@@ -47,7 +48,8 @@ pub(super) fn ends_before(fault: &FaultSpec, other: &FaultSpec) -> bool {
     fault.until.is_some_and(|until| other.until.is_none_or(|end| until < end))
 }
 
-/// A sentence as a clause. The ID of a node keeps its capital.
+/// Turns a sentence into a clause by removing its full stop and lowercasing its first letter, unless it starts with
+/// a node ID.
 pub(super) fn as_clause(sentence: &dyn Fn(Lang) -> String) -> Words {
     Words::each(|lang| {
         let mut clause = sentence(lang).trim_end_matches(['.', '。']).to_owned();
@@ -58,7 +60,7 @@ pub(super) fn as_clause(sentence: &dyn Fn(Lang) -> String) -> Words {
     })
 }
 
-/// Lists nodes within a sentence.
+/// Formats a set of nodes for use in a sentence, such as "S1, S2 and S3".
 pub(super) fn nodes(nodes: NodeSet) -> Words {
     Words::each(|lang| crate::explain::listed_with_and(nodes, lang))
 }
@@ -73,7 +75,7 @@ pub(super) fn joined(clauses: &[Words]) -> Words {
     words!("{others}, and {last}", others, last = last.clone())
 }
 
-/// Adds the times of a fault to some words about it.
+/// Appends the start and end times of a fault to its description.
 pub(super) fn during(what: Words, fault: &FaultSpec) -> Words {
     match fault.until {
         Some(until) => {
@@ -112,12 +114,12 @@ impl<'a> Run<'a> {
         self.record(record).at()
     }
 
-    /// The first record at or after a time.
+    /// Returns the index of the first trace record at or after `at`.
     pub(super) fn first_at(&self, at: Time) -> usize {
         self.cluster.trace().records().partition_point(|record| record.at() < at)
     }
 
-    /// The rounds from shortly before a time on. Those that have not ended by `until` are open.
+    /// Reads the rounds from shortly before `from` onwards. Rounds that have not ended by `until` are left open.
     pub(super) fn read(&self, from: Time, until: Time) -> Reading<'_> {
         let (from, until) = (self.cluster.trace().after(from), self.cluster.trace().after(until));
         let until = window::forward(self.cluster, from, PAGES, until).unwrap_or(until);
@@ -127,7 +129,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The rounds that lead up to a time, and some later ones.
+    /// Reads the rounds that lead up to `at`, and a few later rounds.
     pub(super) fn read_around(&self, at: Time) -> Reading<'_> {
         let (middle, end) = (self.cluster.trace().after(at), self.cluster.trace().records().len());
         let until = window::forward(self.cluster, middle, CONTEXT_PAGES, end).unwrap_or(end);
@@ -138,7 +140,8 @@ impl<'a> Run<'a> {
         !self.irrelevant.contains(fault)
     }
 
-    /// A fault that passes a test at some time within a period, preferably a relevant and early one.
+    /// Finds a fault that is active during a period and satisfies `predicate`. Prefers relevant faults, and then
+    /// earlier faults.
     fn fault(
         &self,
         (from, until): (Time, Time),
@@ -148,7 +151,7 @@ impl<'a> Run<'a> {
         all.min_by_key(|fault| (!self.is_relevant(fault), fault.from.max(from)))
     }
 
-    /// The crash or pause that stops a node within a period.
+    /// Returns the crash or pause that stops `node` during `period`.
     pub(super) fn stop_of(&self, node: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.fault(period, &|fault| self.impairment(fault).stops(node))
     }
@@ -158,7 +161,7 @@ impl<'a> Run<'a> {
         self.fault(period, &|fault| fault.kind == FaultType::DiskStall { node })
     }
 
-    /// The partition or cut that blocks a link within a period.
+    /// Returns the partition or link failure that blocks a link during `period`.
     pub(super) fn cut_of(&self, from: NodeId, to: NodeId, period: (Time, Time)) -> Option<&'a FaultSpec> {
         self.fault(period, &|fault| {
             let mut alone = Weather::new(self.cluster.rule().nodes());
@@ -167,19 +170,19 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// The fault that delays a message which is sent at a time. On links that behave like TCP, a loss does that too.
+    /// Returns the fault that delays a message sent at `at`. On TCP-like links, packet loss also causes a delay.
     pub(super) fn delay_of(&self, sender: NodeId, receiver: NodeId, at: Time) -> Option<&'a FaultSpec> {
         let is_slow = |fault: &FaultSpec| matches!(fault.kind, FaultType::Slow { from, to, .. } if from.contains(sender) && to.contains(receiver));
         let resent = || self.loss_at(at).filter(|_| self.cluster.plan().network.fifo);
         self.fault((at, at), &is_slow).or_else(resent).filter(|_| sender != receiver)
     }
 
-    /// The fault that drops messages at random at a time.
+    /// Returns the packet loss fault that is active at `at`.
     pub(super) fn loss_at(&self, at: Time) -> Option<&'a FaultSpec> {
         self.fault((at, at), &|fault| matches!(fault.kind, FaultType::Loss { .. }))
     }
 
-    /// The fault of this run that is one of the `others` at another time.
+    /// Returns a fault of this run that equals one of `others` except for its timing.
     pub(super) fn moved(&self, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
         let faults = self.cluster.faults();
         others
@@ -188,20 +191,21 @@ impl<'a> Run<'a> {
             .find_map(|old| faults.iter().find(|own| own.kind == old.kind))
     }
 
-    /// The same, or else any relevant fault that the `original` run does not have.
+    /// Returns a rescheduled version of one of `others` or, failing that, any relevant fault that the `original`
+    /// run does not have.
     pub(super) fn changed(&self, original: &Run<'_>, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
         let is_new =
             |fault: &&FaultSpec| self.is_relevant(fault) && !original.cluster.faults().contains(fault);
         self.moved(others).or_else(|| self.cluster.faults().iter().find(is_new))
     }
 
-    /// A fault as the original run has it; `None` if it was added.
+    /// Returns the original run's version of `fault`, or `None` if the edit added the fault.
     pub(super) fn original_fault(&self, fault: &FaultSpec) -> Option<&'a FaultSpec> {
         let is_moved = |old: &&FaultSpec| old.kind == fault.kind && !self.cluster.faults().contains(old);
         self.former.iter().find(|old| *old == fault).or_else(|| self.former.iter().find(is_moved))
     }
 
-    /// The first of the `others` that this run has too.
+    /// Returns the first fault of this run that also appears in `others`.
     pub(super) fn kept(&self, others: &[FaultSpec]) -> Option<&'a FaultSpec> {
         self.cluster.faults().iter().find(|own| others.contains(own))
     }
@@ -214,12 +218,12 @@ impl<'a> Run<'a> {
         self.impairment(fault).silences(node)
     }
 
-    /// What a fault does and when, as a clause: `S1 is down (330–700 ms)`.
+    /// Describes a fault's effect and time range as a clause, such as `S1 is down (330–700 ms)`.
     pub(super) fn state(&self, fault: &FaultSpec) -> Words {
         during(Words::each(|lang| impairment(self.impairment(fault).kind, lang)), fault)
     }
 
-    /// A fault as a noun: `the crash of S1`.
+    /// Returns a noun phrase for a fault, such as `the crash of S1`.
     pub(super) fn noun(&self, fault: &FaultSpec) -> Words {
         match fault.kind {
             FaultType::Crash { node, shutdown: Shutdown::PowerLoss, .. } => {
@@ -236,12 +240,12 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The same with its times.
+    /// Returns the name of a fault, followed by its start and end times.
     pub(super) fn dated(&self, fault: &FaultSpec) -> Words {
         during(self.noun(fault), fault)
     }
 
-    /// Whether the event of a record begins with a timer.
+    /// Returns whether the event that contains a trace record was triggered by a timer.
     pub(super) fn is_timed(&self, record: usize) -> bool {
         let trace = self.cluster.trace();
         trace.event(trace.event_of(record))[0].kind == Kind::Timer
@@ -251,7 +255,8 @@ impl<'a> Run<'a> {
         self.cluster.trace().notice(self.record(record), self.cluster.spec())
     }
 
-    /// The record of the most notable rule of an event; of equal ones, the first.
+    /// Returns the trace index of the most important protocol rule that a node applied in a simulation event. The
+    /// first rule wins a tie.
     pub(super) fn rule_in(&self, event: u32) -> Option<usize> {
         let trace = self.cluster.trace();
         let records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
@@ -259,7 +264,8 @@ impl<'a> Run<'a> {
         rules.rev().max_by_key(|index| self.notice(*index))
     }
 
-    /// The record of the last notable rule of an event, which is what its other rules lead to.
+    /// Returns the trace index of the last protocol rule with importance `Notable` in a simulation event. That rule
+    /// is the consequence of the event's other rules.
     pub(super) fn last_notable(&self, event: u32) -> Option<usize> {
         let trace = self.cluster.trace();
         let mut records = trace.records_until(event.checked_sub(1)?)..trace.records_until(event);
@@ -268,22 +274,23 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// The most notable rule in the event of a record.
+    /// Returns the trace index of the most important protocol rule applied in the same simulation event as the
+    /// trace record at index `record`.
     pub(super) fn rule_beside(&self, record: usize) -> Option<usize> {
         self.rule_in(self.cluster.trace().event_of(record))
     }
 
-    /// The record of the sending of the message with which an event begins.
+    /// Returns the trace index of the send record for the message whose arrival triggered an event.
     pub(super) fn trigger(&self, event: u32) -> Option<usize> {
         self.cluster.trace().event(event).first().filter(|first| first.kind == Kind::Arrive)?.sent()
     }
 
-    /// The sentence of the rule in a record, as a clause.
+    /// Describes the node's action in the trace record at index `record`, as a clause for use within a sentence.
     pub(super) fn step(&self, record: usize) -> Words {
         as_clause(&|lang| view::of_record(self.record(record), self.cluster, lang).text)
     }
 
-    /// The same with its time.
+    /// Describes the node's action in the trace record at index `record`, as a clause that starts with its time.
     pub(super) fn timed_step(&self, record: usize) -> Words {
         words!("at {ms} ms, {step}", ms = at_ms(self.time(record)), step = self.step(record))
     }

@@ -1,4 +1,4 @@
-//! Connects a changed setting, weight or threshold with a finding whose account does not show it.
+//! Extends an explanation to show how a changed setting, weight or threshold led to the result.
 
 use super::account::{Account, LEAD_SENTENCES};
 use super::parting::Pair;
@@ -10,7 +10,7 @@ use crate::scenario::words;
 use crate::sim::Kind;
 
 impl Run<'_> {
-    /// Adds to the account of a finding the step at which a setting takes effect.
+    /// Extends an explanation with the step at which a changed setting takes effect.
     pub(super) fn with_setting(
         &self,
         account: Account,
@@ -47,14 +47,14 @@ impl Run<'_> {
         }
         // A step that no timer causes, or that moves by less than a round trip, is only a side effect.
         let jitter = self.cluster.plan().round_trip();
-        // An account of several sentences has the mechanism already, except for the timeout that leads to it.
+        // An explanation with several sentences already covers the mechanism, except for the timeout that triggers it.
         match self.step_of_setting(&account, original, until) {
             Some(OtherStep::Moved(step, _) | OtherStep::Changed(step, _) | OtherStep::New(step))
                 if is_told(step) =>
             {
                 account
             }
-            // The sentence on a takeover has the timeout already.
+            // The sentence about the leader change already mentions the timeout.
             Some(OtherStep::Moved(step, _)) if is_of_successor(step) => account,
             Some(OtherStep::Moved(step, before))
                 if !own.is_empty()
@@ -87,9 +87,10 @@ impl Run<'_> {
         }
     }
 
-    /// The first step in which the runs differ, once the faults before a finding have begun.
+    /// Returns the first protocol action that differs between the edited and the original run, preferably one after
+    /// the start of the faults that lead up to `until`.
     fn step_of_setting(&self, account: &Account, original: &Run<'_>, until: Time) -> Option<OtherStep> {
-        // A rule that only this run has, at the moment at which the traces part, is the setting itself at work.
+        // If a rule unique to this run fires when the traces diverge, it is the direct effect of the setting.
         let parts_at = self
             .cluster
             .trace()
@@ -107,9 +108,9 @@ impl Run<'_> {
         self.other_step(original, since.unwrap_or_default()).or_else(|| self.other_step(original, Time(0)))
     }
 
-    /// Tells the first timeout up to a time with which a node turns against a leader that no fault hinders.
+    /// Describes the first timeout, no later than `until`, that makes a node abandon a healthy leader.
     fn needless_timeout(&self, original: &Run<'_>, until: Time, account: &Account) -> Option<Account> {
-        // Where nodes may be Byzantine, a timeout is about a lack of progress, and not about silence.
+        // In Byzantine protocols, a timeout indicates a lack of progress rather than a silent leader.
         let trace = Some(self.cluster.trace()).filter(|_| self.cluster.spec().byzantine.is_none())?;
         let changes_role =
             |step: usize| trace.event(trace.event_of(step)).iter().any(|record| record.kind == Kind::Role);
@@ -124,7 +125,8 @@ impl Run<'_> {
         (!account.tells(heard)).then(|| Account::of(words!("{node} times out at {ms} ms although its leader, {leader}, is healthy: it only waits {wait} ms for the next message", node, ms = at_ms(at), leader, wait = at_ms(at) - at_ms(heard))))
     }
 
-    /// If no round of an outage fails, adds the round that the new weights or thresholds make faster or slower.
+    /// Extends the explanation of an outage with the voting round that the new weights or thresholds make faster or
+    /// slower, unless it already blames a failed round.
     pub(super) fn with_votes(&self, account: Account, original: &Run<'_>, focus: Option<&Focus>) -> Account {
         let Some(Focus { subject: Subject::Outage(period), .. }) = focus else { return account };
         let has_failure = account.round.as_ref().is_some_and(|round| !round.is_won());

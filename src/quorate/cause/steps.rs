@@ -1,5 +1,5 @@
-//! Compares the steps that the nodes of two runs take, for differences that no vote shows: a setting that changes a timeout or a
-//! decision, and a step that a stopped node misses.
+//! Compares the steps that nodes take in two runs. This finds differences that votes do not reveal, such as a
+//! setting that changes a timeout or a decision, or a step that a stopped node misses.
 
 use super::account::Account;
 use super::run::{Run, at_ms};
@@ -7,29 +7,32 @@ use crate::model::{ArgKind, NodeId, Notice, Time};
 use crate::scenario::words;
 use crate::sim::{Kind, Record, Sieve};
 
-/// The most steps of each run that are compared.
+/// The maximum number of node actions to read from each run when looking for the first difference between two runs.
 const STEPS_MAX: usize = 200;
 
-/// The first step in which an edited run and its original differ. All places are records.
+/// The first step at which an edited run differs from the original. Each `usize` is the index of a trace record.
 #[derive(Clone, Copy)]
 pub(super) enum OtherStep {
-    /// The edited run takes a step of the original at another time.
+    /// The edited run takes the same step at a different time. The second field is the original time.
     Moved(usize, Time),
-    /// It takes a step of the original with other values.
+    /// A node acts differently in the edited run. The fields are the action's trace indices in the edited and the
+    /// original run.
     Changed(usize, usize),
-    /// It takes a step that the original does not.
+    /// The node action at this trace index occurs only in the edited run.
     New(usize),
-    /// It does not take this step of the original.
+    /// The node action at this trace index occurs only in the original run.
     Missing(usize),
 }
 
 impl Run<'_> {
-    /// The first notable rule up to a time that never fires in the `other` run.
+    /// Returns the trace index of the first notable protocol rule that a node applies by `until` in this run, but
+    /// never in the `other` run.
     pub(super) fn own_rule(&self, other: &Run<'_>, until: Time) -> Option<usize> {
         self.first_own(Notice::Notable, other, until, other.summary.end)
     }
 
-    /// The first rule up to a time that is more than routine, and has not fired in the `other` run by then.
+    /// Returns the trace index of the first non-routine protocol rule that a node applies by `until` in this run,
+    /// but not by then in the `other` run.
     pub(super) fn own_step(&self, other: &Run<'_>, until: Time) -> Option<usize> {
         self.first_own(Notice::Step, other, until, until)
     }
@@ -58,7 +61,8 @@ impl Run<'_> {
         trace.first(0..trace.after(until), &Sieve::of(&[]).and_rules(self.cluster.spec(), least), is_own)
     }
 
-    /// The first steps from a time on that are notable, or that a timer causes.
+    /// Returns the trace indices of a limited number of node actions from `since` onwards that are notable or
+    /// triggered by a timer.
     pub(super) fn steps(&self, since: Time) -> Vec<usize> {
         let (trace, mut steps) = (self.cluster.trace(), Vec::new());
         trace.first(
@@ -74,7 +78,8 @@ impl Run<'_> {
         steps
     }
 
-    /// The node that takes a step, and those that its rule is about.
+    /// Returns the IDs of the nodes that the protocol rule in a trace record mentions, followed by the node that
+    /// applied the rule.
     pub(super) fn nodes_in(&self, step: &Record) -> Vec<u32> {
         let facts = step
             .rule()
@@ -87,14 +92,15 @@ impl Run<'_> {
             .collect()
     }
 
-    /// Whether this run takes a step of another run at the same time.
+    /// Returns whether this run takes `step`, which comes from another run, at the same time.
     pub(super) fn takes(&self, step: &Record) -> bool {
         let (trace, rules) = (self.cluster.trace(), Sieve::of(&[Kind::Because]).at(step.node));
         let records = self.first_at(step.at())..trace.after(step.at());
         trace.first(records, &rules, &mut |_, own| own.says_the_same(step)).is_some()
     }
 
-    /// The step that a node takes in place of one of the `original` run, if it is more than routine.
+    /// Returns the trace index of the non-routine action that a node performs in this run at the time when it
+    /// performs `step` in the `original` run.
     fn step_instead(&self, original: &Run<'_>, step: &Record) -> Option<usize> {
         let [now, before] = [self, original].map(|run| {
             let trace = run.cluster.trace();
@@ -107,7 +113,7 @@ impl Run<'_> {
             .find(|own| before.iter().all(|old| original.record(*old).sort() != self.record(*own).sort()))
     }
 
-    /// The first notable step of a node within a period that it takes at another time than in the original run.
+    /// Finds the first notable step of `node` within a period whose time differs from the original run.
     pub(super) fn moved_step(
         &self,
         original: &Run<'_>,
@@ -125,7 +131,7 @@ impl Run<'_> {
             .then(|| OtherStep::Moved(step, original.time(old)))
     }
 
-    /// The first step from a time on in which this run differs from its original.
+    /// Finds the first step from `since` onwards at which this run differs from the original.
     pub(super) fn other_step(&self, original: &Run<'_>, since: Time) -> Option<OtherStep> {
         let [now, before] = [self, original]
             .map(|run| Vec::from_iter(run.steps(since).into_iter().map(|index| (index, run.record(index)))));
@@ -165,7 +171,6 @@ impl Run<'_> {
         })
     }
 
-    /// Puts such a step into words.
     pub(super) fn account_of(&self, step: OtherStep, original: &Run<'_>) -> Account {
         match step {
             OtherStep::Moved(step, before) => Account::of(words!(

@@ -1,4 +1,4 @@
-//! What became of the votes that a round did not count, and which fault is to blame.
+//! Determines why votes are missing from a round, and which fault is responsible.
 
 use super::run::{Reading, Run};
 use crate::model::{NodeId, NodeSet, Span, Time, Tone};
@@ -10,23 +10,24 @@ use crate::sim::{Detail, FaultSpec, Kind, Loss, Sieve};
 pub(super) enum Gap<'a> {
     /// The voter is down or paused, or its disk is stalled.
     Stopped(&'a FaultSpec),
-    /// A fault stops the request, or the reply if the flag is set.
+    /// A fault blocks the request, or the reply if the flag is set.
     Blocked(&'a FaultSpec, bool),
-    /// A fault stops the requests to some voters, and the replies from others.
+    /// A fault blocks the requests to some voters and the replies from others.
     Severed(&'a FaultSpec),
-    /// The request or the reply is dropped manually.
+    /// The user drops the request manually, or the reply if the flag is set.
     Dropped(bool),
-    /// The network loses the request or the reply without a fault.
+    /// The network loses the request, or the reply if the flag is set, although no injected fault is responsible.
     Lost(bool),
-    /// The voter refuses, by the rule in this record.
+    /// The voter rejects the request. Holds the trace index of the rule that it applied.
     Refused(Option<usize>),
-    /// The voter broadcasts a vote for another value, by the rule in this record.
+    /// The voter broadcasts a vote for another value. Holds the trace index of the rule that it applied.
     OtherValue(Option<usize>),
-    /// The reply, or the request if the flag is not set, arrives this long after the round began, when it has ended.
+    /// A message arrives after the round has ended. Holds the time from the round's start to the arrival, whether
+    /// the message is a reply, and the fault that delayed it.
     Late(Span, bool, Option<&'a FaultSpec>),
     /// The voter sends nothing.
     Silent,
-    /// Nothing is wrong with the voter or its links.
+    /// The vote has not arrived yet, but nothing is wrong with the voter or its links.
     Pending,
 }
 
@@ -44,20 +45,20 @@ impl<'a> Gap<'a> {
         }
     }
 
-    /// Whether the vote would not have come, however long the asker had waited.
+    /// Returns whether the vote would never have arrived, however long the requester had waited.
     pub(super) const fn is_final(self) -> bool {
         !matches!(self, Self::Late(..) | Self::Silent | Self::Pending)
     }
 }
 
 impl<'a> Run<'a> {
-    /// Why a message did not arrive; `None` if it did, or is in flight.
+    /// Returns why a message was lost, or `None` if it arrived or is still in flight.
     pub(super) fn loss_of(&self, message: &Message, is_reply: bool) -> Option<Gap<'a>> {
         let (period, Message { from, to, .. }) =
             ((self.time(message.sent), self.time(message.end?)), *message);
         let blocked = |fault| Gap::Blocked(fault, is_reply);
         let cut = || self.cut_of(from, to, period).map(blocked);
-        // A reply that finds its asker down says nothing about the voter.
+        // If a reply is lost because the requester is down, the voter is not to blame.
         let stop = |node, is_voter: bool| {
             self.stop_of(node, period)
                 .map(|fault| if is_voter { Gap::Stopped(fault) } else { blocked(fault) })
@@ -79,7 +80,8 @@ impl<'a> Run<'a> {
         message.end.map_or(due, |end| self.time(end))
     }
 
-    /// The rule by which a node has decided to send a message. A reply that waited for the disk has it in an earlier event.
+    /// Returns the record of the rule that made a node send `message`. If a reply had to wait for the disk, the
+    /// rule is in an earlier event.
     fn reason_for(&self, message: &Message) -> Option<usize> {
         let earlier = Sieve::of(&[Kind::Because]).at(message.from);
         self.rule_beside(message.sent)
@@ -88,12 +90,12 @@ impl<'a> Run<'a> {
 }
 
 impl<'a> Reading<'a> {
-    /// The node that counts the votes of a round, or else its asker.
+    /// Returns the node that counts a round's votes, or the requester if there is no tally.
     pub(super) fn counter(&self, round: &Round) -> Option<NodeId> {
         round.tally().map(|tally| tally.node).or(round.asker())
     }
 
-    /// The start and the end of a round.
+    /// Returns the start and end times of a round.
     pub(super) fn period(&self, round: &Round) -> (Time, Time) {
         (self.run.time(round.start), self.run.time(self.all.last_record(round)))
     }
@@ -105,12 +107,12 @@ impl<'a> Reading<'a> {
         round.messages.iter().map(|message| &self.all.messages[*message])
     }
 
-    /// The voters that a round has counted. A twin votes for its original.
+    /// Returns the voters counted in a round. A twin's vote counts as the vote of the node that it duplicates.
     pub(super) fn counted_voters(&self, round: &Round) -> NodeSet {
         round.tally().map_or(NodeSet::EMPTY, |tally| self.run.cluster.rule().identities(tally.count.yes))
     }
 
-    /// The voters that a round has not counted, each with the reason.
+    /// Returns each voter that was not counted in a round, with the reason.
     pub(super) fn gaps(&self, round: &Round) -> Vec<(NodeId, Gap<'a>)> {
         let voters = round.tally().map(|tally| tally.count.voters).filter(|voters| !voters.is_empty());
         let answers = self.all.answers(round, self.run.cluster).into_iter();
@@ -121,7 +123,7 @@ impl<'a> Reading<'a> {
         missing.map(|(node, answer, _)| (node, self.gap(round, node, answer))).collect()
     }
 
-    /// The voters whose votes could not have come, with their weight.
+    /// Returns the voters whose votes could never have arrived, and their total weight.
     pub(super) fn ruled_out(round: &Round, gaps: &[(NodeId, Gap<'_>)]) -> (NodeSet, u32) {
         let nodes: NodeSet = gaps.iter().filter(|(_, gap)| gap.is_final()).map(|(node, _)| *node).collect();
         (nodes, round.tally().map_or(0, |tally| nodes.iter().map(|node| tally.count.weight_of(node)).sum()))
@@ -160,7 +162,7 @@ impl<'a> Reading<'a> {
             Answer::Yes => None,
             Answer::Waiting | Answer::DiskStalled if dissent.is_some() => dissent,
             Answer::Down | Answer::Cut | Answer::Lost => lost.or(stop),
-            // A refusal that comes after the asker has moved on is only one more late reply.
+            // A rejection that arrives after the requester has given up counts as a late reply.
             Answer::No => {
                 let too_late =
                     reply.filter(|reply| is_given_up && run.arrival(reply) > period.1).and_then(late);
@@ -185,7 +187,8 @@ impl<'a> Reading<'a> {
         found.unwrap_or(Gap::Pending)
     }
 
-    /// Why a voter sends nothing. An asker may not even ask it while a fault blocks their other messages.
+    /// Returns why a voter sends nothing. The requester may not even contact the voter while a fault blocks their
+    /// other messages.
     fn silence(&self, voter: NodeId, counter: NodeId, period: (Time, Time)) -> Gap<'a> {
         let (run, trace) = (self.run, self.run.cluster.trace());
         let cut = Sieve::of(&[]).and(Kind::Vanish, Loss::Cut as u8).at(voter);

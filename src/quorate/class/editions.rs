@@ -1,7 +1,8 @@
-//! The editions of gallery lessons that earlier releases had, so that answers to them can still be graded.
+//! Keeps the versions (editions) of gallery lessons from earlier releases, so that submissions for them can still
+//! be graded.
 //!
-//! `editions.jsonl` has each released lesson whose run or tasks have changed since, the newest first.
-//! `tests/released/lessons.rs` generates it.
+//! `editions.jsonl` lists, newest first, each released lesson whose run or tasks have since changed.
+//! `tests/released/lessons.rs` generates the file.
 
 use super::handed::{Handed, as_graded, has_same_tasks};
 use crate::scenario::{Scenario, from_json, graded_if_decided, lesson_of, link_field, read, to_link};
@@ -9,8 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const EDITIONS: &str = include_str!("editions.jsonl");
 
-/// The lesson from which the run in a link was made: for an attempt at a goal, the edition that sets this goal.
-/// `kept` is the one that the browser has stored with the link. It stays if it allows the attempt, which may be unfinished.
+/// Returns the lesson on which the run in `link` is based. For an attempt at a goal, this is the edition that sets
+/// that goal. `stored` is the lesson that the browser saved with the link. It is preferred if it allows the
+/// attempt, which may be unfinished.
 #[doc(hidden)]
 #[must_use]
 pub fn original_of(link: &str, kept: Option<Scenario>) -> Option<Scenario> {
@@ -29,31 +31,36 @@ pub fn original_of(link: &str, kept: Option<Scenario>) -> Option<Scenario> {
     Some(edition().unwrap_or(lesson))
 }
 
-/// A vote on the edition that a class has answered. A link names a gallery lesson, but not its release.
+/// Infers which edition of a lesson a class worked on, by treating each student's submissions as a vote. This is
+/// needed because a link names a gallery lesson, but not its release.
 pub(super) struct Poll {
-    /// Today's lesson, and then its earlier editions.
+    /// The current edition, followed by the earlier editions.
     candidates: Vec<Candidate>,
-    /// The place of the given lesson, which stands for the edition with its tasks.
+    /// The index in `candidates` of the lesson supplied by the caller. It stands in for the released version that
+    /// has the same goals and questions.
     given: usize,
-    /// Whether another edition can win. Otherwise the vote only finds the outvoted.
+    /// Whether grading may use another released version of the lesson than the supplied one. If not, the votes only
+    /// identify students who would score higher with another version.
     is_open: bool,
 }
 
 struct Candidate {
     lesson: Scenario,
     votes: usize,
-    /// The votes of people without a telling link. A mistake may fit another edition by chance, so these count
-    /// only if nobody else votes.
+    /// Votes from students whose links do not clearly indicate an edition. A wrong attempt may match an edition by
+    /// chance, so these votes count only if there are no others.
     guesses: usize,
-    /// The number of goals that each person reaches, in the order of their votes.
+    /// The number of goals that each student reaches in this edition, in voting order.
     reached: Vec<usize>,
-    /// The goals that each copy reaches, by its link: many students make the same one.
+    /// A cache of the goals that each attempt reaches, keyed by its link, because many students submit the same
+    /// attempt.
     known: BTreeMap<String, Vec<bool>>,
 }
 
 impl Poll {
-    /// `None` unless the lesson has the tasks of a gallery lesson with several editions. A teacher's own copy names its
-    /// edition and always wins, unlike the gallery's lesson and one that `is_from_links`.
+    /// Starts detecting which released version (edition) of `lesson` the students used. Returns `None` unless it
+    /// has the same tasks as a gallery lesson with several editions. A teacher's own copy is always kept, whereas
+    /// the gallery's lesson, or one taken from the submissions (`is_from_links`), may be replaced.
     pub(super) fn of(lesson: &Scenario, is_from_links: bool) -> Option<Self> {
         let (given, mut all) = editions_of(lesson)?;
         let is_open = is_from_links || all[0] == *lesson;
@@ -71,13 +78,13 @@ impl Poll {
         Some(Self { candidates, given, is_open })
     }
 
-    /// Counts a person's vote for each edition that their links fit best. Editions that differ only in what their goals
-    /// claim are told apart by running the links.
+    /// Adds a student's vote to each edition that best matches their submissions. Editions that differ only in
+    /// their goals' claims are distinguished by running the submissions.
     pub(super) fn count(&mut self, links: &[&Handed]) {
         let telling: Vec<&Handed> = links.iter().copied().filter(|link| self.is_telling(link)).collect();
         let is_guess = telling.is_empty();
         let counted = if is_guess { links } else { &telling };
-        // The other links can speak against an earlier edition, but not for it.
+        // Uninformative links can count against an earlier edition, but not in its favour.
         let today = fit(&self.candidates[0].lesson, links);
         let score = |one: &mut Candidate| {
             let reached = one.goals_reached(counted);
@@ -91,13 +98,15 @@ impl Poll {
         }
     }
 
-    /// Whether a link comes from a handout, or in some edition reaches a goal, or names one that allows its changes.
+    /// Returns whether a submission shows which released version (edition) of the lesson the student used. It must
+    /// come from a handout or, in some edition, reach a goal or name a goal that allows its changes.
     fn is_telling(&mut self, link: &Handed) -> bool {
         let tells = |one: &mut Candidate| allowed(&one.lesson, &[link]) > 0 || one.goals_reached(&[link]) > 0;
         !link.is_single_run() || self.candidates.iter_mut().any(tells)
     }
 
-    /// The place of the newest edition with the most votes.
+    /// Returns the index of the lesson version to grade against: the one that matches the most students (the newest
+    /// in a tie), unless the supplied lesson must be kept.
     fn winner(&self) -> usize {
         if !self.is_open {
             return self.given;
@@ -108,7 +117,7 @@ impl Poll {
             .map_or(0, |(place, _)| place)
     }
 
-    /// The voters who reach more goals in another edition than in the winner.
+    /// Returns the indices of the students who reach more goals in another edition than in the winning edition.
     pub(super) fn outvoted(&self) -> Vec<usize> {
         let own = &self.candidates[self.winner()].reached;
         (0..own.len())
@@ -116,25 +125,24 @@ impl Poll {
             .collect()
     }
 
-    /// Today's edition.
     pub(super) fn newest(&self) -> &Scenario {
         &self.candidates[0].lesson
     }
 
-    /// Whether an edition before today's wins.
     pub(super) fn is_for_earlier(&self) -> bool {
         self.is_open && self.winner() > 0
     }
 
-    /// The winner; `None` if that is the given lesson.
+    /// Returns the version of the lesson that matches the most students, or `None` if the supplied lesson should be
+    /// kept.
     pub(super) fn other_winner(mut self) -> Option<Scenario> {
         let place = self.winner();
         (place != self.given).then(|| self.candidates.swap_remove(place).lesson)
     }
 }
 
-/// The editions of the gallery lesson of which one has the tasks of `lesson`, today's first, and the place of that one.
-/// A handout has no id.
+/// Finds the gallery lesson that has an edition with the same tasks as `lesson`. Returns that edition's index and
+/// all editions, newest first. Tasks are compared because a handout has no ID.
 fn editions_of(lesson: &Scenario) -> Option<(usize, Vec<Scenario>)> {
     let lines = EDITIONS.lines().filter(|line| line.contains(lesson.spec().id));
     let earlier: Vec<Scenario> = lines.filter_map(|line| from_json(line).ok()).collect();
@@ -147,7 +155,7 @@ fn editions_of(lesson: &Scenario) -> Option<(usize, Vec<Scenario>)> {
 }
 
 impl Candidate {
-    /// The number of goals that are reached by an attempt that names them, or names none.
+    /// Counts the goals that the submissions reach. An attempt that names a goal counts only for that goal.
     fn goals_reached(&mut self, links: &[&Handed]) -> usize {
         let (lesson, mut reached) = (&self.lesson, BTreeSet::new());
         for (meant, copy) in attempts(lesson, links) {
@@ -166,17 +174,19 @@ impl Candidate {
     }
 }
 
-/// The attempts in some links that answer a lesson, each with the beat of the goal that it names.
+/// Returns the attempts in the submissions that are valid for `lesson`, each with the story step index of its
+/// intended goal.
 fn attempts(lesson: &Scenario, links: &[&Handed]) -> Vec<(Option<usize>, Scenario)> {
     links.iter().filter_map(|link| link.copies(lesson).ok()).flatten().collect()
 }
 
-/// A point for each link that answers a lesson, and one for each attempt whose goal allows its changes.
+/// Scores how well submissions match a lesson: one point for each valid submission, and one for each attempt whose
+/// goal allows its changes.
 fn fit(lesson: &Scenario, links: &[&Handed]) -> usize {
     links.iter().filter(|link| link.check(lesson).is_ok()).count() + allowed(lesson, links)
 }
 
-/// The number of attempts that name a goal which allows their changes.
+/// Counts the attempts whose changes are allowed by their intended goal.
 fn allowed(lesson: &Scenario, links: &[&Handed]) -> usize {
     let is_allowed = |(meant, copy): &&(Option<usize>, Scenario)| {
         lesson.goals().any(|(beat, goal)| *meant == Some(beat) && lesson.fixed(goal, copy).is_none())

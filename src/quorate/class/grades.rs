@@ -1,69 +1,70 @@
-//! The grades of a class, and their table as CSV.
+//! The grades of a class, and their export as CSV.
 
 use super::exercise_set_by;
 use crate::ask::csv::cell;
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, Words};
 
-/// What a class has reached.
+/// The results of grading a class.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Grades {
-    /// The lesson by which it is graded.
+    /// The lesson against which the submissions were graded.
     pub lesson: Scenario,
-    /// Where that comes from.
+    /// How the lesson was chosen.
     pub source: Source,
-    /// The members of the class, in the order of the list.
+    /// The students, in the order of the class list.
     pub people: Vec<Person>,
-    /// What could not be graded, in the order of the list.
+    /// The submissions that could not be graded, in the order of the class list.
     pub problems: Vec<Problem>,
-    /// Rows and links that were graded as one student's, but could belong to several students.
+    /// Warnings about submissions that were graded as one student's work, but could belong to several students.
     pub warnings: Vec<Problem>,
 }
 
-/// Where the lesson of some grades comes from.
+/// How the lesson used for grading was chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Source {
-    /// It was given.
+    /// The caller supplied the lesson.
     Given,
-    /// It is a gallery lesson as an earlier release had it.
+    /// The lesson is a gallery lesson from an earlier release.
     Edition,
-    /// Most students answer it.
+    /// The lesson was taken from the links that most students submitted.
     Links,
 }
 
-/// A member of a class.
+/// A student and their results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Person {
-    /// The name in the list, or else that in the link.
+    /// The name in the class list or, if there is none, the name in the submitted link.
     pub name: String,
-    /// The mail address or number that tells people of the same name apart; may be empty.
+    /// The email address or student number that distinguishes students with the same name. May be empty.
     pub id: String,
-    /// The name in the link, if it is another one.
+    /// The name in the submitted link, if it differs from the name in the class list.
     pub signed: String,
-    /// Whether any of their links could be graded.
+    /// Whether any of the student's links could be graded.
     pub is_graded: bool,
-    /// For each goal of the lesson: an attempt that reaches it, or else one that was meant to. For an exercise, its test.
+    /// For each goal of the lesson, a successful attempt or, failing that, a failed attempt. For a programming
+    /// exercise, the single entry is the test result.
     pub attempts: Vec<Option<Attempt>>,
-    /// For each question of the lesson: the index of their first answer.
+    /// For each question of the lesson, the index of the answer that the student chose first.
     pub answers: Vec<Option<usize>>,
-    /// A number, from 1, that all people have whose attempts and answers are identical.
+    /// A group number, starting at 1, shared by all students with identical attempts and answers.
     pub group: Option<usize>,
-    /// For an exercise, the checks that their code failed.
+    /// For a programming exercise, the checks that the student's code failed.
     pub failed_checks: Vec<Words>,
-    /// Whether grading was interrupted before all of their rows were graded.
+    /// Whether grading was interrupted before all of this student's rows were graded.
     pub(crate) is_pending: bool,
 }
 
-/// An attempt at a goal.
+/// A student's graded attempt at one of a lesson's goals.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub struct Attempt {
-    /// Whether it reaches the goal.
+    /// Whether the attempt reaches the goal.
     pub is_reached: bool,
-    /// The fragment that opens its run.
+    /// The URL fragment that opens the attempt's run.
     pub link: String,
 }
 
@@ -71,18 +72,18 @@ pub struct Attempt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Problem {
-    /// The line, counted from 1.
+    /// The line number in the class list, starting at 1.
     pub line: usize,
-    /// The name in that line.
+    /// The student's name on that line.
     pub name: String,
-    /// The index of the person.
+    /// The student's index in `Grades::people`.
     pub person: usize,
-    /// The cause, in a sentence.
+    /// A sentence that describes the problem.
     pub why: Words,
 }
 
 impl Person {
-    /// The first three failed checks and the number of the others; `None` if no check failed.
+    /// Lists the first three failed checks and counts the rest. Returns `None` if no check failed.
     #[doc(hidden)]
     #[must_use]
     pub fn failure_summary(&self, lang: Lang) -> Option<String> {
@@ -95,21 +96,22 @@ impl Person {
         }
     }
 
-    /// Whether each goal is reached.
+    /// Returns, for each goal, whether the student reached it.
     pub fn reached(&self) -> impl Iterator<Item = bool> {
         self.attempts.iter().map(|attempt| attempt.as_ref().is_some_and(|attempt| attempt.is_reached))
     }
 }
 
 impl Grades {
-    /// The number of goals. An exercise has one: to pass its test.
+    /// Returns the number of goals. A programming exercise has a single goal, which is to pass its test.
     #[doc(hidden)]
     #[must_use]
     pub fn goals(&self) -> usize {
         if exercise_set_by(&self.lesson).is_some() { 1 } else { self.lesson.goals().count() }
     }
 
-    /// A point for each goal reached and each right answer; `None` if nothing of the person could be graded.
+    /// Returns a student's score, with one point for each goal reached and each correct answer, or `None` if none
+    /// of their work could be graded.
     #[must_use]
     pub fn points(&self, person: &Person) -> Option<usize> {
         let questions = self.lesson.questions().zip(&person.answers);
@@ -117,7 +119,8 @@ impl Grades {
         person.is_graded.then(|| person.reached().chain(right).filter(|mark| *mark).count())
     }
 
-    /// The table with a heading, and with a byte order mark, without which Excel misreads names.
+    /// Formats the grades as CSV with a header row. The text starts with a byte order mark, without which Excel
+    /// misreads non-ASCII names.
     #[must_use]
     pub fn csv(&self, lang: Lang) -> String {
         let (goals, questions) = (self.goals(), self.lesson.questions().count());

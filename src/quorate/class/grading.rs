@@ -11,46 +11,51 @@ use crate::model::Lang;
 use crate::scenario::{Scenario, Words, graded_if_decided, of_goal, to_link, words};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The grading of a class list. It reads all links first, as they may decide which lesson is meant.
+/// Grades a class list incrementally. All submitted links are parsed first, because they may determine which lesson
+/// to grade against.
 pub struct Grading {
     entries: Vec<Entry>,
     rows: Vec<Row>,
-    /// The first entry of each person.
+    /// For each student, the index of their first row in `entries`.
     firsts: Vec<usize>,
-    /// The number of rows that are graded.
     graded: usize,
-    /// Whether the links may name another lesson than the given one.
+    /// Whether the lesson in the submitted links may replace the supplied lesson.
     may_choose: bool,
-    /// Whether the class has got a handout that varies, so that only signed links count.
+    /// Whether the class received personalised handouts, in which case only links made from such a handout count.
     varies: bool,
-    /// The vote on the lesson's edition while it lasts, and the number of people who have voted.
+    /// The ongoing detection of which released version of the lesson the class used, and the number of students
+    /// examined so far.
     poll: Option<(Poll, usize)>,
-    /// The people whose links reach more goals in another edition than in the chosen one.
+    /// The indices of the students who would reach more goals in another released version of the lesson than in the
+    /// one used for grading.
     outvoted: Vec<usize>,
-    /// Today's edition of the lesson, if it has several. A link that names the lesson carries this one.
+    /// The current edition of the lesson, if it has several. A link that refers to the lesson by name resolves to
+    /// this edition.
     newest: Option<Scenario>,
-    /// The link to the lesson, once that is chosen.
+    /// The link to the lesson. Empty until the lesson is chosen.
     link: String,
-    /// The goals that each copy reaches, by its link: many students make the same one. `None` is not decided.
+    /// A cache of the goals that each attempt reaches, keyed by its link, because many students submit the same
+    /// attempt. `None` means inconclusive.
     known: BTreeMap<String, Option<Vec<bool>>>,
-    /// The mark and the failed checks for each code that was tested; `None` if its test has not decided.
+    /// The result and the failed checks of each tested script, keyed by its source code. `None` means that the test
+    /// was inconclusive.
     tested: BTreeMap<String, Option<(Attempt, Vec<Words>)>>,
-    /// The questions that each person has answered or had shown, by person and question.
+    /// The (student, question) index pairs for which the student has given or revealed the answer.
     answered: Vec<(usize, usize)>,
     grades: Grades,
 }
 
-/// The links of an entry, and the index of its person.
+/// The parsed links of one entry in the class list, and the index of its student.
 struct Row {
     person: usize,
     links: Vec<Result<Handed, Words>>,
 }
 
 impl Grading {
-    /// Begins to grade a list by this lesson, or by an earlier edition of it.
+    /// Starts grading a class list against `lesson`, or against an earlier edition of it.
     ///
     /// # Errors
-    /// If the list is empty or cannot be read. The sentence begins with `name`, that of its file.
+    /// Fails if the list is empty or cannot be parsed. The message starts with the file name `name`.
     pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, Words> {
         let entries = list::entries(list).map_err(|list::Unclosed { line }| {
             words!("{name}:{line}: missing closing quotation mark.", name, line)
@@ -82,19 +87,21 @@ impl Grading {
         })
     }
 
-    /// Grades by the lesson that the links carry, if more people answer that than the given one.
+    /// Grades against the lesson in the submitted links instead, if more students worked on it than on the supplied
+    /// lesson.
     #[must_use]
     pub fn or_by_their_lesson(self) -> Self {
         Self { may_choose: true, ..self }
     }
 
-    /// The lesson by which rows are graded. The links may replace it, in a step that runs no script yet.
+    /// Returns the lesson used for grading. A call to `advance` may replace it with a lesson from the submitted
+    /// links, but that call runs no scripts.
     #[must_use]
     pub const fn lesson(&self) -> &Scenario {
         &self.grades.lesson
     }
 
-    /// How much is done, from 0 to 1.
+    /// Returns the fraction of the work that is done, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {
         (self.rows.len() + self.graded) as f64 / (2 * self.entries.len()) as f64
@@ -107,8 +114,8 @@ impl Grading {
         (self.graded, self.entries.len())
     }
 
-    /// The script that the next step would test, which takes seconds. A caller that must not wait so long tests it
-    /// elsewhere, and passes the result to [`Self::take_report`].
+    /// Returns the student script that the next call to `advance` would test. Testing takes seconds, so a caller
+    /// that cannot block should run the test elsewhere and pass the result to [`Self::record_test_report`].
     #[doc(hidden)]
     #[must_use]
     pub fn untested(&self) -> Option<Scenario> {
@@ -121,7 +128,8 @@ impl Grading {
             .find_map(|code| scenario_of(code, Lang::En).ok())
     }
 
-    /// Takes the last report on an [untested](Self::untested) script; `None` if its test could not finish.
+    /// Records the final test report for an [untested](Self::next_untested_script) script. Pass `None` if the test
+    /// could not finish.
     #[doc(hidden)]
     pub fn take_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
         let attempt = report
@@ -146,7 +154,7 @@ impl Grading {
         self.graded == self.entries.len()
     }
 
-    /// Does the rest of the work.
+    /// Grades the remaining rows and returns the grades.
     #[must_use]
     pub fn finish(mut self) -> Grades {
         while !self.advance() {}
@@ -208,7 +216,8 @@ impl Grading {
         }
     }
 
-    /// Counts a person's vote on the edition. After the last one, the lesson is chosen.
+    /// Records which released versions of the lesson match one student's submissions. After the last student,
+    /// selects the version to grade against.
     fn vote(&mut self, mut poll: Poll, person: usize) {
         let rows = self.rows.iter().filter(|row| row.person == person);
         poll.count(&rows.flat_map(|row| row.links.iter().flatten()).collect::<Vec<_>>());
@@ -227,7 +236,7 @@ impl Grading {
         self.begin_table();
     }
 
-    /// Gives each person an empty row for the tasks of the chosen lesson.
+    /// Creates an empty result for each student, sized for the tasks of the chosen lesson.
     fn begin_table(&mut self) {
         list::mark_line_numbers(&mut self.entries);
         let goals = self.grades.goals();
@@ -274,7 +283,8 @@ impl Grading {
         self.grades.warnings.extend(warnings.into_iter().flatten().map(problem));
     }
 
-    /// The warning for the first of a person's rows, if there are several. Even an ID may be that of a whole group.
+    /// Returns a warning for a student's first row if several rows were merged. Even rows with the same ID get a
+    /// warning, because a whole group may share an ID.
     fn merged_rows(&self, place: usize) -> Option<Words> {
         let person = Some(self.rows[place].person).filter(|person| self.firsts[*person] == place)?;
         let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.person == person);
@@ -294,7 +304,7 @@ impl Grading {
         })
     }
 
-    /// The warning for a row that may contain two students.
+    /// Returns a warning if a row may contain two students.
     fn merged_links(&self, place: usize) -> Option<Words> {
         let text = self.entries[place].second_name.as_deref()?;
         Some(words!(
@@ -304,7 +314,7 @@ impl Grading {
         ))
     }
 
-    /// The signature that counts for a person: of those in their links, the first that fits their name best.
+    /// Of the names with which a student's links are signed, returns the first that best matches the class list.
     fn signature(&self, person: usize) -> Option<String> {
         let rows = self.rows.iter().zip(&self.entries).filter(|(row, _)| row.person == person);
         let signed = rows.flat_map(|(row, entry)| {
@@ -363,13 +373,13 @@ impl Grading {
                 continue;
             };
             if !reached.contains(&true) && !self.newest.iter().any(|newest| handed.has_tasks_of(newest)) {
-                // The page gives names to a lesson's numbered messages before an attempt.
+                // Before an attempt, the playground converts the lesson's numbered message references to names.
                 handed.check_tasks(lesson).or_else(|_| handed.check_tasks(&lesson.named()))?;
             }
             for (((beat, goal), is_reached), kept) in lesson.goals().zip(&*reached).zip(&mut person.attempts)
             {
                 let is_meant = meant == Some(beat) && lesson.fixed(goal, &copy).is_none();
-                // Of two that reach it, the one that was meant to is shown.
+                // If two attempts reach the goal, prefer the attempt that was intended for it.
                 let is_better = match kept {
                     Some(kept) if kept.is_reached => *is_reached && is_meant,
                     Some(_) | None => *is_reached || is_meant,
@@ -434,19 +444,19 @@ impl Grading {
     }
 }
 
-/// The readable links of each person who has any.
+/// Groups the valid submissions by student, omitting students who have none.
 fn links_by_person(rows: &[Row]) -> Vec<Vec<&Handed>> {
     let mut links: BTreeMap<usize, Vec<&Handed>> = BTreeMap::new();
     rows.iter().for_each(|row| links.entry(row.person).or_default().extend(row.links.iter().flatten()));
     links.into_values().filter(|own| !own.is_empty()).collect()
 }
 
-/// The number of people with such a link. Each has one vote, however many links they hand in.
+/// Counts the students who have at least one submission that satisfies `predicate`.
 fn votes(links: &[Vec<&Handed>], is_such: impl Fn(&Handed) -> bool) -> usize {
     links.iter().filter(|own| own.iter().any(|link| is_such(link))).count()
 }
 
-/// The lesson that the links of the most people carry; of several, the first.
+/// Returns the lesson that appears in the most students' submissions. Ties go to the first lesson.
 fn most_carried<'a>(links: &[Vec<&'a Handed>]) -> Option<&'a Scenario> {
     let mut carriers: Vec<(&Scenario, BTreeSet<usize>)> = Vec::new();
     for (person, own) in links.iter().enumerate() {

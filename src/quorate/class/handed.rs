@@ -1,4 +1,5 @@
-//! A link that a student has handed in: the work on a handout, a single attempt at a goal, or code for an exercise.
+//! Parses and validates a link that a student submits. It holds work on a handout, a single attempt at a goal, or
+//! code for an exercise.
 
 use super::homework::exercise_set_by;
 use super::work::{self, Work};
@@ -7,21 +8,21 @@ use crate::scenario::{
     Beat, Handout, Scenario, Task, Words, fragment_of, from_link, lesson_of, link_field, words,
 };
 
-/// What a link holds.
+/// The contents of a link that a student submitted.
 pub(super) struct Handed {
-    /// The lesson that it carries along, if any.
+    /// The lesson embedded in the link, if any.
     pub(super) lesson: Option<Scenario>,
     content: Content,
 }
 
 enum Content {
     Work(Work),
-    /// A changed copy of the lesson, and the beat of the goal that it is meant for.
+    /// The story step index of the intended goal, and the student's modified copy of the lesson.
     Attempt(Option<usize>, Box<Scenario>),
 }
 
 impl Handed {
-    /// Reads a link, or says why it holds no answer.
+    /// Parses a submitted link. The error explains why it is not a valid submission.
     pub(super) fn read(link: &str) -> Result<Self, Words> {
         let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
         let found = from_link(&fragment).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
@@ -46,17 +47,18 @@ impl Handed {
         }
     }
 
-    /// Whose copy it was made from, if it was made from a handout.
+    /// Returns the handout from which the submission was made, if any.
     pub(super) fn handout(&self) -> Option<&Handout> {
         self.lesson.as_ref()?.handout.as_ref()
     }
 
-    /// Whether it is a single run, which comes from no handout.
+    /// Returns whether the submission is a single run that was not made from a handout.
     pub(super) fn is_single_run(&self) -> bool {
         matches!(self.content, Content::Attempt(..)) && self.handout().is_none()
     }
 
-    /// The student's answer to the question of a beat: `Some(None)` if they had it shown.
+    /// Returns the student's answer to the question of a story step, or `Some(None)` if they revealed the answer
+    /// instead.
     pub(super) fn answer(&self, beat: usize) -> Option<Option<usize>> {
         match &self.content {
             Content::Work(work) => work.answers.get(&beat).copied(),
@@ -64,7 +66,7 @@ impl Handed {
         }
     }
 
-    /// Its code, if that is meant for the exercise that a lesson sets.
+    /// Returns the submitted code, or an error unless it is for the exercise that `lesson` assigns.
     pub(super) fn code_for(&self, lesson: &Scenario) -> Result<&str, Words> {
         let Content::Attempt(_, copy) = &self.content else { return self.check(lesson).and(Err(damaged())) };
         let exercise = exercise_set_by(copy);
@@ -75,12 +77,12 @@ impl Handed {
         exercise.and(copy.script()).ok_or_else(no_exercise)
     }
 
-    /// Whether the lesson that it carries, if any, sets the same tasks as this one.
+    /// Returns whether the embedded lesson, if any, has the same tasks as `lesson`.
     pub(super) fn has_tasks_of(&self, lesson: &Scenario) -> bool {
         self.lesson.as_ref().is_none_or(|own| has_same_tasks(own, lesson))
     }
 
-    /// Refuses it if it carries a lesson with other tasks.
+    /// Fails if the embedded lesson has different tasks from `lesson`.
     pub(super) fn check_tasks(&self, lesson: &Scenario) -> Result<(), Words> {
         match self.has_tasks_of(lesson) {
             true => Ok(()),
@@ -90,7 +92,7 @@ impl Handed {
         }
     }
 
-    /// Says why it cannot be graded as an answer to this lesson, if that is so.
+    /// Checks that the submission can be graded against `lesson`.
     pub(super) fn check(&self, lesson: &Scenario) -> Result<(), Words> {
         let is_work = matches!(self.content, Content::Work(_));
         if is_work || self.handout().is_some() {
@@ -121,7 +123,7 @@ impl Handed {
         }
     }
 
-    /// Its attempts as changed copies of the lesson, each with the beat of the goal that it is meant for.
+    /// Returns the attempts as modified copies of `lesson`, each with the story step index of its intended goal.
     pub(super) fn copies(&self, lesson: &Scenario) -> Result<Vec<(Option<usize>, Scenario)>, Words> {
         self.check(lesson)?;
         match &self.content {
@@ -131,12 +133,12 @@ impl Handed {
     }
 }
 
-/// A copy of a lesson without what differs between students who have made the same changes.
+/// Returns a normalised copy of the lesson, so that submissions with the same changes compare equal.
 pub(super) fn as_graded(lesson: &Scenario, copy: &Scenario) -> Scenario {
     Scenario { names: lesson.names.clone(), start: lesson.start, ..copy.unsaid() }
 }
 
-/// Whether a scenario is what a student hands in for an exercise.
+/// Returns whether a scenario is a student's submission for a programming exercise.
 fn is_signed_code(scenario: &Scenario) -> bool {
     let is_signed = scenario.handout.as_ref().is_some_and(|handout| !handout.student.is_empty());
     is_signed && scenario.script().is_some() && !scenario.has_tasks()
@@ -150,7 +152,8 @@ fn damaged() -> Words {
     words!("the answers in this link are corrupted. The link may have been truncated.")
 }
 
-/// Whether two lessons have the same run, questions and goals. Their words may differ. Of an exercise, only the name counts.
+/// Returns whether two lessons have the same run, questions and goals, ignoring their wording. Programming
+/// exercises are compared by name only.
 pub(super) fn has_same_tasks(one: &Scenario, other: &Scenario) -> bool {
     if let Some(exercise) = exercise_set_by(one) {
         return exercise_set_by(other) == Some(exercise);

@@ -1,6 +1,6 @@
-//! Recognises the heading of a class list, and what its columns hold.
+//! Detects the header row of a class list, and classifies its columns.
 
-/// What a column holds.
+/// The kind of data in a column of a class list.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Column {
     Link,
@@ -9,13 +9,15 @@ pub(super) enum Column {
     Mail,
     /// A student's number or account.
     Id,
-    /// A number that is the student's in a register, but the answer's in the export of a form.
+    /// A column headed just "ID" or "number". It identifies the student in a roster, but only numbers the responses
+    /// in a form export.
     Number,
     Time,
     Other,
 }
 
-/// The words that tell a column, in order of precedence. Chinese ones may be part of a longer word.
+/// The header keywords that identify each kind of column, in order of precedence. Chinese keywords also match
+/// within a longer word.
 const WORDS: [(Column, &str); 8] = [
     (Column::Mail, "email mail courriel correo 邮箱 邮件"),
     (Column::Link, "link links url address answer submission lien enlace 链接 地址 网址"),
@@ -30,13 +32,13 @@ const WORDS: [(Column, &str); 8] = [
     (Column::Name, "student students pupil participant 学生"),
 ];
 
-/// Things whose name or ID is not a student's, as in “Quiz name”.
+/// Keywords which show that a name or ID column does not refer to a student, as in “Quiz name”.
 const THINGS: &str = "quiz test exam exercise homework task activity form survey section 测验 考试 作业 问卷";
 
-/// Headings for a second student in the same row.
+/// Header keywords for a column that holds a second student.
 const PARTNERS: &str = "partner partners teammate teammates 搭档 队友 同伴 组员";
 
-/// Headings for free text.
+/// Header keywords for a free-text column.
 const COMMENTS: &str =
     "comment comments note notes remark remarks feedback explanation explain 备注 说明 留言";
 
@@ -60,7 +62,7 @@ pub(super) fn is_annotation(head: &str) -> bool {
 }
 
 impl Column {
-    /// Whether its cells can tell people apart.
+    /// Returns whether the column's values can distinguish students.
     pub(super) const fn identifies(self) -> bool {
         matches!(self, Self::Id | Self::Number | Self::Mail)
     }
@@ -80,13 +82,13 @@ impl Column {
     }
 }
 
-/// A heading without its numbering, so that “Name 1” and “name B” compare equal.
+/// Lowercases a header and removes its numbering, so that “Name 1” and “name B” compare equal.
 pub(super) fn stem(head: &str) -> String {
     head.to_lowercase().split(|letter: char| !letter.is_alphabetic()).filter(|word| word.len() > 1).collect()
 }
 
-/// The first column of each list, if a table has several lists side by side. Each list has a group of columns for the
-/// student, which begins with the same heading, and a group for links.
+/// If a table has several class lists side by side, returns the first column of each. Every list has a group of
+/// student columns, which starts with the same header, and a group of link columns.
 pub(super) fn list_starts(heading: &[String], has_links: impl Fn(usize) -> bool) -> Option<Vec<usize>> {
     let columns = heading.iter().map(|head| Column::of(head)).enumerate().filter_map(|(place, column)| {
         let is_link = column == Column::Link || has_links(place);
@@ -100,7 +102,8 @@ pub(super) fn list_starts(heading: &[String], has_links: impl Fn(usize) -> bool)
         .then(|| groups.iter().step_by(2).map(|(place, _)| *place).collect())
 }
 
-/// How many cells of a row are known headings; 0 if it may be a student's, such as `Ann,I have lost my link`.
+/// Counts the cells of a row that are recognised headers. Returns 0 if the row could be a student's, such as
+/// `Ann,I have lost my link`.
 pub(super) fn likeness(cells: &[String]) -> usize {
     let is_telling = |cell: &String| match Column::of(cell) {
         Column::Name | Column::Mail | Column::Id => !cell.contains('@'),

@@ -1,24 +1,26 @@
-//! An exercise of the course as homework: students get its skeleton, hand in their code, and its test grades that.
+//! Programming exercises as homework. Students receive skeleton code and submit their solution, which the
+//! exercise's test grades.
 
 use super::grades::{Attempt, Person};
 use crate::course::{Exercise, TestReport, exercise_of};
 use crate::scenario::{Scenario, Words, from_json, from_link, to_link};
 
-/// The exercise that a scenario sets: the one that its script names, unless its story has tasks.
+/// Returns the exercise named in a scenario's script, or `None` if the scenario's story has its own tasks.
 #[doc(hidden)]
 #[must_use]
 pub fn exercise_set_by(lesson: &Scenario) -> Option<&'static Exercise> {
     lesson.script().filter(|_| !lesson.has_tasks()).and_then(exercise_of)
 }
 
-/// Whether a scenario can be given to a class.
+/// Returns whether a scenario can be assigned to a class, which requires tasks or an exercise.
 #[doc(hidden)]
 #[must_use]
 pub fn is_assignable(lesson: &Scenario) -> bool {
     lesson.has_tasks() || exercise_set_by(lesson).is_some()
 }
 
-/// The mark for a finished test, which opens the failure if there is one. `None` if the test has not decided.
+/// Converts a finished test's report to an attempt, whose link opens the failing run if there is one. Returns
+/// `None` if the test was inconclusive.
 pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt> {
     let Some(failure) = &report.failure else {
         let is_passed = report.checks.iter().all(|check| check.passed == Some(true));

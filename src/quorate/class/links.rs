@@ -1,19 +1,20 @@
-//! Finds links in what people type and paste.
+//! Extracts scenario links from typed or pasted text.
 
 use super::work::{self, Work};
 use crate::scenario::{LINK_MAX, fragment_of, from_link, lesson_of, link_field};
 
 const SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%3A"];
-/// The fields that name a scenario.
+/// The URL fragment fields that specify a scenario.
 const FIELDS: [&str; 3] = ["s=", "scenario=", "json="];
-/// The fields that may follow that one.
+/// The URL fragment fields that may follow the scenario field.
 const LATER_FIELDS: [&str; 6] = ["t", "open", "goal", "of", "draft", work::FIELD];
-/// The narrowest width at which links are wrapped.
+/// The smallest line width, in characters, at which links are assumed to be wrapped.
 const WIDTH_LEAST: usize = 30;
-/// The length from which no name completes a truncated link by chance.
+/// The length from which a word is trusted to be the end of a line-wrapped link, even if its line contains another
+/// link. A shorter word could be a student's name that completes the link by chance.
 const TAIL_LEAST: usize = 8;
 
-/// The text of a cell before its first link, and its links. These may also lead to other sites.
+/// Splits a cell into the text before its first link, and all of its links, including links to other sites.
 pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
     if FIELDS.iter().any(|field| cell.starts_with(field)) {
         return ("", vec![cell]);
@@ -21,7 +22,7 @@ pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
     let (before, mut rest) = cell.split_at(start(cell).unwrap_or(cell.len()));
     let mut links = Vec::new();
     while let Some(from) = start(rest) {
-        // A document that is not packed may contain any character.
+        // An uncompressed JSON scenario may contain any character.
         let link = if word(&rest[from..]).contains("#json=") { &rest[from..] } else { word(&rest[from..]) };
         links.push(link);
         rest = &rest[from + link.len()..];
@@ -29,7 +30,8 @@ pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
     (before, links)
 }
 
-/// Whether the beginning of a file is that of a class list: it has links to scenarios, and is no document.
+/// Returns whether the start of a file looks like a class list, meaning that it contains scenario links and is not
+/// a JSON document.
 #[must_use]
 pub fn is_class_list(head: &str) -> bool {
     !crate::scenario::unfenced(head.trim_start_matches('\u{feff}')).trim_start().starts_with('{')
@@ -42,8 +44,8 @@ pub(super) fn is_ours(link: &str) -> bool {
     fragment.split('&').any(|field| FIELDS.iter().any(|known| field.starts_with(known)))
 }
 
-/// Joins the links that a mail program has wrapped. Blank lines replace those that are joined, so that the others keep
-/// their numbers.
+/// Rejoins links that an email client has wrapped. Blank lines replace the joined lines, so that line numbers do
+/// not change.
 pub(super) fn unwrapped(text: &str) -> String {
     let (mut joined, mut rest, mut owed) = (String::with_capacity(text.len()), text, 0);
     loop {
@@ -62,8 +64,8 @@ pub(super) fn unwrapped(text: &str) -> String {
     }
 }
 
-/// The link at the beginning of a text, joined from its pieces, and the text after it. The next word may be the name in
-/// another row, so its looks prove nothing: pieces count only once they complete the link, or add fields to it.
+/// Reassembles the wrapped link at the start of `text`, and returns it with the remaining text. The next word could
+/// be a name from another row, so a piece is accepted only if it completes the link or adds fields to it.
 fn pieces(text: &str) -> (String, &str) {
     let mut link = word(text).to_owned();
     let mut rest = &text[link.len()..];
@@ -97,7 +99,7 @@ fn is_another(link: &str, word: &str) -> bool {
     SCHEMES.iter().any(|scheme| word.contains(scheme)) || is_ours(word) && (has_fragment || is_whole(word))
 }
 
-/// Whether what follows the first `known` bytes of a link is nothing but further fields.
+/// Returns whether only additional fields follow the first `known` bytes of `link`.
 fn adds_fields(link: &str, known: usize) -> bool {
     let is_field = |field: &str| {
         field
@@ -110,8 +112,8 @@ fn adds_fields(link: &str, known: usize) -> bool {
     link[known..].contains('=') && link[last..].trim_start_matches('&').split('&').all(is_field)
 }
 
-/// Whether a whole link needs its last piece to the last letter. Unpacking ignores what follows the end of the data, so
-/// a name can complete a link that lacks a letter.
+/// Returns whether every character of `piece` is needed to complete `link`. Decompression ignores trailing data, so
+/// a name could otherwise complete a link that lacks one character.
 fn is_tail(link: &str, piece: &str, after: &str) -> bool {
     let is_row = after.lines().next().and_then(start).is_some();
     let letters = piece.trim_end_matches(|last: char| !last.is_ascii_alphanumeric());
@@ -126,7 +128,7 @@ fn is_whole(link: &str) -> bool {
     from_link(&fragment).is_ok_and(|found| found.is_some()) && has_lesson() && has_work()
 }
 
-/// The position of the first link in a text.
+/// Returns the byte offset of the first link in `text`.
 fn start(text: &str) -> Option<usize> {
     let begins = |rest: &str| match rest.strip_prefix('#') {
         Some(_) => is_ours(word(rest)),
@@ -138,7 +140,7 @@ fn start(text: &str) -> Option<usize> {
     Some(if first == "#" && text[site..place].contains('/') { site } else { place })
 }
 
-/// The beginning of a text, as far as it can be part of a link.
+/// Returns the longest prefix of `text` that can be part of a link.
 fn word(text: &str) -> &str {
     &text[..text.find(|letter| !is_in_link(letter)).unwrap_or(text.len())]
 }

@@ -1,4 +1,4 @@
-//! Reads a class list: lines of `name,link`, or a table as spreadsheets and forms export it.
+//! Parses a class list, which is either lines of `name,link` or a table exported from a spreadsheet or form.
 
 use super::heading::{Column, is_annotation, is_partner, likeness, list_starts, stem};
 use super::links::{is_ours, split, unwrapped};
@@ -9,25 +9,26 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The separators of columns; the first is the default.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
-/// What people write where they have no id, in lower case and without punctuation.
+/// Values that students enter when they have no ID, in lower case and without punctuation.
 const PLACEHOLDERS: &str = "na nan none null nil no unknown tbd tba 无 暂无 没有 未知 空";
 
 /// Words that connect or label the links of one student, as in “and goal 2”.
 const LINK_LABELS: &str = "and or for goal task link answer 和 目标 任务 链接 答案";
 
-/// What a person has handed in, in one row.
+/// One row of a class list, with a student's identity and submitted links.
 pub(super) struct Entry {
     pub(super) line: usize,
     pub(super) name: String,
-    /// Whether nothing tells whose row it is, so that the number of its line stands for the name.
+    /// Whether the row does not identify its student, in which case the line number serves as the name.
     pub(super) is_anonymous: bool,
-    /// What stands under the headings for names. Beside an account's name, it may be the one that the student goes by.
+    /// The contents of the name columns. If `name` is an account name, this may be the name that the student
+    /// normally uses.
     typed: String,
-    /// The mail address or number that tells people of the same name apart; may be empty.
+    /// The email address or student number that distinguishes students with the same name. May be empty.
     pub(super) id: String,
-    /// Whether different people give this id, such as a teacher's address.
+    /// Whether several students entered this ID, such as their teacher's email address.
     is_id_shared: bool,
-    /// The links to scenarios, or else whatever stands in their place; empty if nothing does.
+    /// The scenario links in the row or, if there are none, any text in the link column.
     pub(super) links: Vec<String>,
     /// Text in the row that may be the name of a second student.
     pub(super) second_name: Option<String>,
@@ -39,17 +40,18 @@ impl Entry {
         self.name != self.id && !self.name.contains('@') && self.name.contains(char::is_alphabetic)
     }
 
-    /// Whether a link with this signature may be this person's.
+    /// Returns whether a link signed with the name `student` could belong to this entry's student.
     pub(super) fn may_sign(&self, student: &str) -> bool {
         !self.has_name() || is_alike(student, &self.name) || is_alike(student, &self.typed)
     }
 
-    /// Whether both give a name, and not the same one.
+    /// Returns whether both entries have a name and the names differ.
     pub(super) fn has_other_name_than(&self, other: &Self) -> bool {
         self.has_name() && other.has_name() && !is_same_name(&self.name, &other.name)
     }
 
-    /// Whether ids and names agree. Beside an id that is one person's, a name may leave out words, or be missing.
+    /// Returns whether two entries belong to the same student. If they have the same ID and no other student uses
+    /// it, a name may be shortened or missing.
     pub(super) fn is_of_same_person(&self, other: &Self) -> bool {
         if self.is_anonymous || other.is_anonymous || !self.id.eq_ignore_ascii_case(&other.id) {
             false
@@ -61,7 +63,7 @@ impl Entry {
     }
 }
 
-/// A quotation mark that is never closed, and so would swallow other rows.
+/// The error for a quotation mark that is never closed, which would merge later rows into one cell.
 pub(super) struct Unclosed {
     pub(super) line: usize,
 }
@@ -78,13 +80,13 @@ impl Row {
         self.cells.iter().position(|cell| split(cell).1.into_iter().any(is_ours))
     }
 
-    /// The part of the row in these columns, unless it is blank.
+    /// Returns the columns `start..end` as a new row, or `None` if they are blank or hold only times.
     fn part(&self, start: usize, end: usize) -> Option<Self> {
         let cells: Vec<String> = self.cells.iter().take(end).skip(start).cloned().collect();
         cells.iter().any(|cell| !cell.is_empty() && !is_time(cell)).then_some(Self { cells, ..*self })
     }
 
-    /// The first text between two of its links, other than a label.
+    /// Returns the first text between two of the row's links, ignoring labels such as "goal 2".
     fn text_between(&self, links: &[String]) -> Option<String> {
         let text = self.cells.join(" ");
         let mut rest = text.split_once(links.first()?.as_str())?.1;
@@ -96,14 +98,15 @@ impl Row {
         })
     }
 
-    /// Whether a separator stands right beside a link.
+    /// Returns whether the row has several cells and its first link starts a cell, which suggests that the
+    /// separator is correct.
     fn is_separated(&self) -> bool {
         self.cells.len() > 1
             && self.link_column().is_some_and(|column| split(&self.cells[column]).0.is_empty())
     }
 }
 
-/// The entries of a list, without its titles, headings, blank rows, and comments that begin with `# `.
+/// Parses a class list, skipping titles, headers, blank rows and comments that start with `# `.
 pub(super) fn entries(text: &str) -> Result<Vec<Entry>, Unclosed> {
     let is_note = |line: &str| {
         line.starts_with("# ") || line.starts_with("```") || line.trim_matches('"').starts_with("sep=")
@@ -142,7 +145,7 @@ fn is_link_label(text: &str) -> bool {
         && words.all(|word| LINK_LABELS.split(' ').any(|label| label.eq_ignore_ascii_case(word)))
 }
 
-/// The entries of the lists that start in these columns, one list after the other.
+/// Parses the side-by-side lists that begin at the columns `starts`, and concatenates their entries.
 fn side_by_side(heading: &[String], rows: &[Row], starts: &[usize]) -> Vec<Entry> {
     let ends = starts.iter().copied().skip(1).chain([usize::MAX]);
     let list = |(&start, end): (&usize, usize)| {
@@ -152,7 +155,7 @@ fn side_by_side(heading: &[String], rows: &[Row], starts: &[usize]) -> Vec<Entry
     starts.iter().zip(ends).flat_map(list).collect()
 }
 
-/// The entries of one list. Its heading may be empty.
+/// Parses the rows of one list. `heading` is empty if the list has no header.
 fn entries_under(heading: &[String], rows: &[Row]) -> Vec<Entry> {
     let columns: Vec<Column> = heading.iter().map(|head| Column::of(head)).collect();
     let headed = columns.iter().position(|column| *column == Column::Link);
@@ -189,7 +192,8 @@ fn entries_under(heading: &[String], rows: &[Row]) -> Vec<Entry> {
     rows.iter().filter(|row| row.cells != heading).map(|row| table.entry(row)).collect()
 }
 
-/// Marks the line numbers that stand for names with `#` where people go by numbers, so that none is anybody's name or id.
+/// Names anonymous entries after their line numbers. If other students are identified by numbers, adds enough `#`
+/// prefixes to avoid a collision with a real name or ID.
 pub(super) fn mark_line_numbers(entries: &mut [Entry]) {
     let known = entries.iter().filter(|entry| !entry.is_anonymous).flat_map(|entry| [&entry.name, &entry.id]);
     let marks = known.filter_map(|known| {
@@ -216,13 +220,13 @@ fn mark_shared_ids(entries: &mut [Entry]) {
     }
 }
 
-/// The rows that are not blank, if this is the separator.
+/// Parses `text` as CSV with the given separator, skipping blank rows.
 fn rows(text: &str, separator: u8) -> Vec<Row> {
     let mut builder = ReaderBuilder::new();
     let mut reader =
         builder.delimiter(separator).has_headers(false).flexible(true).from_reader(text.as_bytes());
     let (mut rows, mut record, mut start, mut line) = (Vec::new(), StringRecord::new(), 0, 1);
-    // Valid UTF-8 in memory, with rows of any length, gives no error.
+    // Reading cannot fail, because the input is valid UTF-8 in memory and rows may have any length.
     while reader.read_record(&mut record).unwrap_or(false) {
         let end = reader.position().byte() as usize;
         let written = text[start..end].trim_start_matches(['\r', '\n']);
@@ -238,7 +242,8 @@ fn rows(text: &str, separator: u8) -> Vec<Row> {
     rows
 }
 
-/// Whether a quoted cell of a row is never closed, or only by the mark that opens a cell of a later row.
+/// Returns whether a quoted cell is never closed, or is closed only by the opening quotation mark of a cell in a
+/// later row.
 fn has_stray_quote(written: &str, separator: u8) -> bool {
     let mut after_closing = written.split('"').step_by(2).skip(1);
     let goes_on = |text: &str| {
@@ -248,11 +253,12 @@ fn has_stray_quote(written: &str, separator: u8) -> bool {
 }
 
 struct Table {
-    /// Empty without a heading.
+    /// The kind of each column. Empty if the list has no header.
     columns: Vec<Column>,
-    /// A column of ids in which just one row has a zero. That may name the row, but never tells people apart.
+    /// The index of a student ID column that is zero in exactly one row. A zero means "no ID", but a unique zero
+    /// can still serve as the name of a row that has no other.
     zero_column: Option<usize>,
-    /// The column in which links usually stand.
+    /// The column that usually holds the link.
     link_column: Option<usize>,
     /// The columns that have a link in any row, or a heading for links.
     link_columns: BTreeSet<usize>,
@@ -272,7 +278,7 @@ impl Table {
         if links.is_empty() {
             links.extend(row.cells.get(column).filter(|cell| !cell.is_empty()).map(|cell| one_line(cell)));
         }
-        // A name with a comma and without quotes moves the cells after it.
+        // An unquoted name that contains a comma shifts the following cells to the right.
         let is_moved = row.cells.len() > self.columns.len() && Some(column) > self.link_column;
         let mut cells = row.cells.clone();
         for (cell, column) in cells.iter_mut().zip(&self.columns).filter(|_| !is_moved) {
@@ -298,7 +304,7 @@ impl Table {
         Entry { line: row.line, name, is_anonymous, typed, id, is_id_shared: false, links, second_name }
     }
 
-    /// Text in a row that may name a second student, who need not have a link.
+    /// Finds text in a row that may name a second student, whether or not that student has a link.
     fn second_name(&self, row: &Row, links: &[String]) -> Option<String> {
         let mut row = Row { cells: row.cells.clone(), ..*row };
         for (cell, _) in
@@ -318,7 +324,8 @@ impl Table {
             .or_else(|| row.text_between(links))
     }
 
-    /// In a list without a heading, the second of two names in a row with several links or with a gap for a link.
+    /// In a list without a header, returns the second of two names before the link, if the row has several links or
+    /// an empty cell where a link could be.
     fn second_name_before(&self, cells: &[String], column: usize, links: &[String]) -> Option<String> {
         let is_name = |text: &String| {
             text.contains(char::is_alphabetic)
@@ -333,7 +340,8 @@ impl Table {
         })
     }
 
-    /// The name of a signed-in account, or nothing. Microsoft Forms writes it after two times and the mail address.
+    /// Returns the name of the signed-in account, or an empty string. Microsoft Forms exports it after two
+    /// timestamps and the email address.
     fn account(&self, row: &Row) -> String {
         let own = [Column::Time, Column::Time, Column::Mail, Column::Name];
         let place = self.columns.windows(own.len()).position(|columns| columns == own);
@@ -343,11 +351,12 @@ impl Table {
     }
 }
 
-/// The name in a row that no heading explains: what stands before the link, or else the first cell after it.
+/// Guesses the student's name when no header identifies it. Uses the text before the link or, failing that, the
+/// first cell after it.
 fn beside(cells: &[String], column: usize) -> Option<String> {
     let is_name = |cell: &String| !cell.is_empty() && !is_time(cell);
     let mut before: Vec<String> = cells.iter().take(column).map(|cell| label(cell)).filter(is_name).collect();
-    // In `Doe, Jo LINK` the name goes on; in `Ann,my answer: LINK` it does not.
+    // The text before the link continues the name in `Doe, Jo LINK`, but not in `Ann,my answer: LINK`.
     if let Some((text, links)) = cells.get(column).map(|cell| split(cell))
         && !links.is_empty()
         && (before.is_empty() || !text.contains([':', '：']))
@@ -379,7 +388,7 @@ fn is_time(cell: &str) -> bool {
     cell.starts_with(|first: char| first.is_ascii_digit()) && (is_dated || cell.contains(':'))
 }
 
-/// The text of a cell before any link, without the punctuation that leads to one.
+/// Returns the text of a cell before its first link, without the punctuation that introduces the link.
 fn label(cell: &str) -> String {
     let (text, links) = split(cell);
     let leads = |last: char| last.is_whitespace() || ",;:|<([-\"，；：、（".contains(last);

@@ -5,7 +5,7 @@ use crate::draw::xml_escaped;
 use crate::model::Lang;
 use crate::scenario::Scenario;
 
-/// The `imsmanifest.xml` of a package that has a handout in `index.html`, and `scorm.js` beside it.
+/// Returns the `imsmanifest.xml` for a package that contains `scorm.js` and a handout in `index.html`.
 #[doc(hidden)]
 #[must_use]
 pub fn scorm_manifest(handout: &Scenario, lang: Lang) -> String {

@@ -1,7 +1,7 @@
-//! A class: what a student does with a handout ([`Work`]), and the grades of all who hand that in ([`Grading`]).
+//! Classroom support: a student's work on a handout ([`Work`]), and the grading of a class's submissions ([`Grading`]).
 //!
-//! Nothing in an answer is believed but the student's choices: every attempt at a goal is run again, on the teacher's
-//! lesson, and all code for an exercise is tested.
+//! Grading trusts only the student's choices, never the results that a submission claims. Every attempt at a goal
+//! is rerun on the teacher's lesson, and all exercise code is tested.
 
 crate::model::translations!(crate::class);
 

@@ -24,7 +24,8 @@ const LETTERS: &[&str] = &[
     "zźżž",
 ];
 
-/// Whether two names may be one person's: one has all words of the other, or they differ only between the words.
+/// Returns whether two names could belong to the same person, because one contains all words of the other, or they
+/// differ only in spacing and punctuation.
 pub(super) fn is_alike(one: &str, other: &str) -> bool {
     let (one, other) = (words(one), words(other));
     let is_within = |one: &[Vec<char>], other: &[Vec<char>]| {

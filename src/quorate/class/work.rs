@@ -1,4 +1,4 @@
-//! What a student has done with a handout, and the link in which it is handed in.
+//! A student's work on a handout, and its encoding in the link that the student submits.
 
 use crate::scenario::{
     EDITABLE, Goal, Scenario, Solution, fingerprint, link_field, packed, to_json, to_link, unpacked,
@@ -7,50 +7,51 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The field of a link that holds the work.
+/// The URL fragment field that holds the student's work.
 pub(super) const FIELD: &str = "work";
 
-/// A student's answers to the questions and goals of a signed handout, each by the index of its beat.
+/// A student's answers and goal attempts for their copy of a handout, keyed by story step index.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Work {
     pub(super) student: String,
-    /// The first answer to each question; `None` if the student had it shown.
+    /// The first answer to each question, or `None` if the student revealed the answer instead.
     pub(super) answers: BTreeMap<usize, Option<usize>>,
-    /// The changed fields of the last attempt that reached each goal, or else of the last one.
+    /// For each goal, the fields changed by the last successful attempt, or by the last attempt if none succeeded.
     pub(super) attempts: BTreeMap<usize, Map<String, Value>>,
-    /// The goals that the student's page has found reached. Grading ignores it.
+    /// The story step indices of the goals that the student's browser reported as reached. Grading ignores this field.
     reached: BTreeSet<usize>,
 }
 
 impl Work {
-    /// No work yet.
+    /// Creates an empty record of work for the student named in `handout`.
     #[must_use]
     pub fn new(handout: &Scenario) -> Self {
         let student = handout.handout.as_ref().map(|handout| handout.student.clone());
         Self { student: student.unwrap_or_default(), ..Self::default() }
     }
 
-    /// A name under which the work on this copy of a handout can be stored.
+    /// Returns the storage key for the work on this copy of a handout.
     #[must_use]
     pub fn key(handout: &Scenario) -> String {
         format!("{:016x}", fingerprint(&to_json(handout)))
     }
 
-    /// Notes the answer to a question, unless there is one already. `None`: the student had the answer shown.
+    /// Records the answer to a question, unless one is already recorded. `None` means that the student revealed the
+    /// answer.
     pub fn answer(&mut self, beat: usize, answer: Option<usize>) {
         self.answers.entry(beat).or_insert(answer);
     }
 
-    /// Notes an attempt at a goal. One that misses it does not replace one that has reached it.
+    /// Records an attempt at a goal. A failed attempt does not replace a successful attempt.
     pub fn attempt(&mut self, handout: &Scenario, beat: usize, copy: &Scenario, is_reached: bool) {
         let goal = handout.goals().find(|(own, _)| *own == beat);
         let is_allowed = goal.is_some_and(|(_, goal)| handout.fixed(goal, copy).is_none());
-        // Other names come with an attempt from another student's copy.
+        // Different node names indicate that the attempt comes from another student's copy.
         if !is_allowed || !has_names_of(copy, handout) || !is_reached && self.reached.contains(&beat) {
             return;
         }
-        // With ids in place of names, equal attempts of two students look equal.
+        // Use node IDs instead of names, so that identical attempts by two students compare equal.
         let [before, after] =
             [handout, copy].map(|scenario| Scenario { names: Vec::new(), ..scenario.unsaid() });
         if let Some(Solution(fields)) = Solution::between(&before, &after) {
@@ -59,7 +60,7 @@ impl Work {
         }
     }
 
-    /// Adds work that was done later or elsewhere. First answers and reached goals stay.
+    /// Merges in work that was done later or elsewhere, keeping first answers and reached goals.
     pub fn merge(&mut self, later: &Self) {
         later.answers.iter().for_each(|(beat, answer)| self.answer(*beat, *answer));
         for (beat, fields) in &later.attempts {
@@ -70,26 +71,26 @@ impl Work {
         self.reached.extend(&later.reached);
     }
 
-    /// Whether the question of this beat is answered or skipped, or its goal is reached.
+    /// Returns whether this story step's question was answered or skipped, or its goal was reached.
     #[must_use]
     pub fn is_done(&self, beat: usize) -> bool {
         self.answers.contains_key(&beat) || self.reached.contains(&beat)
     }
 
-    /// Whether the student had the answer to the question of this beat shown, without giving one.
+    /// Returns whether the student revealed the answer to this story step's question instead of answering it.
     #[must_use]
     pub fn is_skipped(&self, beat: usize) -> bool {
         self.answers.get(&beat) == Some(&None)
     }
 
-    /// The index of the answer that counts for the question of this beat.
+    /// Returns the index of the student's first answer to this story step's question. Only that answer is graded.
     #[doc(hidden)]
     #[must_use]
     pub fn first_answer(&self, beat: usize) -> Option<usize> {
         *self.answers.get(&beat)?
     }
 
-    /// The lesson as the attempt at the goal of this beat has changed it; `None` without a valid attempt.
+    /// Returns the lesson as modified by the attempt at this story step's goal, or `None` if there is no valid attempt.
     #[doc(hidden)]
     #[must_use]
     pub fn attempted(&self, lesson: &Scenario, beat: usize) -> Option<Scenario> {
@@ -100,7 +101,7 @@ impl Work {
         lesson.solved(&goal)
     }
 
-    /// The right answers and the goals reached, in percent of all.
+    /// Returns the correct answers and reached goals as a percentage of all questions and goals.
     #[must_use]
     pub fn score(&self, handout: &Scenario) -> f64 {
         let questions = handout
@@ -111,46 +112,47 @@ impl Work {
         100.0 * marks.iter().filter(|mark| **mark).count() as f64 / marks.len().max(1) as f64
     }
 
-    /// The link that the student hands in. It opens their copy, with their work.
+    /// Returns the link for the student to submit, which opens their copy of the handout with their work.
     #[must_use]
     pub fn link(&self, handout: &Scenario) -> String {
         format!("{}&{FIELD}={}", to_link(handout, None), self.packed())
     }
 
-    /// The work in a link's fragment, if it was done on this copy of a handout.
+    /// Decodes the work in a URL fragment. Returns `None` unless it was done on this student's copy of the handout.
     #[must_use]
     pub fn from_link(fragment: &str, handout: &Scenario) -> Option<Self> {
         Self::unpacked(&link_field(fragment, FIELD)?)
             .filter(|work| work.student == Self::new(handout).student)
     }
 
-    /// The work as a text of letters, digits and `.-_`.
+    /// Encodes the work as a string of letters, digits and `.-_`.
     #[must_use]
     pub fn packed(&self) -> String {
         // Maps with numbers as keys are always valid JSON.
         packed(&serde_json::to_string(self).unwrap_or_default())
     }
 
-    /// The same in at most `most` bytes. If necessary it leaves out the attempts, on which the score does not depend.
+    /// Like `packed`, but omits the attempts if the result would exceed `bytes_max`. The score does not depend on them.
     #[must_use]
     pub fn packed_within(&self, most: usize) -> String {
         let whole = self.packed();
         if whole.len() <= most { whole } else { Self { attempts: BTreeMap::new(), ..self.clone() }.packed() }
     }
 
-    /// Reads what [`Work::packed`] wrote; `None` if it is damaged.
+    /// Decodes the output of [`Work::packed`], or returns `None` if it is corrupted.
     #[must_use]
     pub fn unpacked(text: &str) -> Option<Self> {
         serde_json::from_str(&unpacked(text).ok()?).ok()
     }
 
-    /// The lesson as each attempt has changed it, with the beat of its goal; `None` if one of them is not valid.
+    /// Returns the lesson as modified by each attempt, with the story step index of its goal, or `None` if any
+    /// attempt is invalid.
     pub(super) fn copies(&self, lesson: &Scenario) -> Option<Vec<(Option<usize>, Scenario)>> {
         self.attempts.keys().map(|beat| Some((Some(*beat), self.attempted(lesson, *beat)?))).collect()
     }
 }
 
-/// Whether the nodes of a copy, which may be fewer, have the names of the lesson's.
+/// Returns whether each node of `copy` has the same name as in `lesson`. The copy may have fewer nodes.
 pub(super) fn has_names_of(copy: &Scenario, lesson: &Scenario) -> bool {
     let name = |of: &Scenario, place: usize| of.names.get(place).cloned().unwrap_or_default();
     (0..copy.weights.len()).all(|place| name(copy, place) == name(lesson, place))

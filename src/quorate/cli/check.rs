@@ -119,7 +119,7 @@ fn history(
     let text = input::read(path, BYTES_MAX, lang)?;
     let bytes = text.as_bytes();
     if source::is_recording(bytes) {
-        // A history skips the lines about nodes, which may be broken too.
+        // Validate the whole recording, because the history parser skips the lines about nodes.
         source::recorded(&name, bytes, lang)?;
     }
     let reading = |seconds| said!(lang, "{name}: reading ({seconds} s elapsed)", name, seconds);

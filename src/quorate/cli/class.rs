@@ -52,11 +52,11 @@ impl Options {
 /// How grades are printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Format {
-    /// A mark for each goal.
+    /// One line per student, with a symbol for each goal.
     Marks,
-    /// The same as CSV.
+    /// One CSV row per student, with a column for each goal.
     Csv,
-    /// The page's table, with questions and points.
+    /// The same CSV table that the playground exports, including questions and points.
     Table,
 }
 
@@ -71,8 +71,8 @@ impl Format {
     }
 }
 
-/// Prints a line per person with the goals that any of their links reaches. A person without a link that can be graded
-/// gets no marks instead of bad ones.
+/// Prints one line per student, showing the goals that any of their links reaches. A student with no gradable link
+/// is shown as ungraded rather than as failing.
 pub(crate) fn grade(
     lesson: &str,
     file: &Path,
@@ -83,7 +83,7 @@ pub(crate) fn grade(
     let word = lesson;
     let (lesson, _) = source::scenario(word, lang)?;
     if let Some(refusal) = lesson.invalid_solution() {
-        // Grading needs only the fields of a solution, so it goes on.
+        // Only warn, because grading needs just the field names of a solution.
         complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
     }
     let (list, text) = (input::name(file), input::whole(file, input::LIST_MAX_MB, lang)?);
@@ -142,7 +142,7 @@ fn advance(grading: &mut Grading, interrupt: &Interrupt, lang: Lang) -> std::io:
     Ok(())
 }
 
-/// Prints the grades and their problems. `word` and `list` name the lesson and the class list.
+/// Prints the grades and any problems. `word` and `list` identify the lesson and the class list in messages.
 fn report(
     grades: &Grades,
     word: &str,
@@ -157,7 +157,7 @@ fn report(
     if format != Format::Table && has_questions && (has_answers || !has_goals) {
         complain(&said!(lang, "{word}: use --table to see the points for this lesson's questions.", word));
     }
-    // An earlier edition may have goals although today's has none.
+    // An earlier edition may have goals even if the current edition has none.
     if !(has_goals || has_questions && format == Format::Table) {
         return Err(Failure::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
     }

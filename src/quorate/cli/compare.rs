@@ -47,7 +47,7 @@ pub(crate) struct Compare {
     json: bool,
 }
 
-/// Work per slice, in the unit of [`Comparison::advance`].
+/// The amount of work per call of [`Comparison::advance`].
 const SLICE: u32 = 20_000;
 
 const HEADS: [&str; 12] = [

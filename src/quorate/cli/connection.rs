@@ -1,7 +1,7 @@
-//! Connects `quorate serve` to its socket. Each connection has its own thread and carries one HTTP request.
+//! A minimal HTTP server for `quorate serve`. Each connection has its own thread and carries one request.
 //!
-//! This uses `httparse` instead of the `oxhttp` server, which hard-codes its header limit, the `Content-Length` of
-//! HEAD responses and the printing of its errors.
+//! This uses `httparse` instead of the `oxhttp` server, which hard-codes its header limit, the Content-Length
+//! header of HEAD responses and the printing of its errors.
 
 use http::{Method, Request, Response, StatusCode};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Write};

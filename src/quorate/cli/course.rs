@@ -1,4 +1,4 @@
-//! `quorate test` and `quorate exercise`: the course, without the page.
+//! `quorate test` and `quorate exercise`: the programming exercises on the command line.
 
 use super::progress::Ticker;
 use super::recognise::Content;
@@ -68,7 +68,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
     output::check(&[name], &[("--out", options.out.as_deref())], lang)?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let (mut test, mut ticker) = (parallel_test(&scenario, cores), Ticker::start());
-    // It fails at once if it cannot begin.
+    // A test that cannot start reports its failure immediately.
     if let Some(failure) = test.report().failure {
         return Err(Failure::Input(format!("{name}: {}", failure.sentence.get(lang))));
     }

@@ -13,13 +13,12 @@ use std::io::Write;
 use std::path::Path;
 use std::time::Instant;
 
-/// The default bounds.
 const USUAL: Bounds = Bounds::USUAL;
 /// The heading of the options that only apply to specifications.
 const SPECIFICATION: &str = "Options for specifications";
 /// The heading of the options that only apply to protocols.
 const PROTOCOL: &str = "Bounds for protocols";
-/// Successors computed per call of `advance`.
+/// The number of successor states that the model checker generates between progress updates.
 const SLICE: u64 = 1 << 16;
 
 /// The arguments of `quorate explore`.
@@ -79,7 +78,7 @@ impl Arguments {
     }
 }
 
-/// Describes the specifications and their constants.
+/// Returns the help text that lists the built-in model-checking specifications and their constants.
 pub(crate) fn help() -> String {
     let mut text = String::from("Specifications, with the defaults and ranges of their constants:\n");
     for model in MODELS {
@@ -164,7 +163,7 @@ fn protocol(
         return Err(Failure::Input(Refusal::Model { name: name.clone() }.sentence(lang)));
     }
     let (scenario, _) = source::scenario(name, lang).map_err(|failure| match failure {
-        // What is not a file may be the mistyped name of a specification.
+        // If the argument is not a file, it may be the mistyped name of a specification.
         Failure::Input(text) if name == "-" || Path::new(name).is_file() => Failure::Input(text),
         Failure::Input(text) => {
             let models = Refusal::Model { name: name.clone() }.sentence(lang);
@@ -235,7 +234,7 @@ fn run(explorer: &mut Explorer, lang: Lang, told: &mut Map<String, Value>) {
     told.insert("states_per_second".into(), json!(rate.round()));
 }
 
-/// Reports the result.
+/// Adds the state counts, the property results and any violation to the report.
 fn tell(
     explorer: &mut Explorer,
     scenario: Option<&scenario::Scenario>,
@@ -258,7 +257,7 @@ fn tell(
     told.insert("message".into(), search::explored(explorer, scenario, lang).into());
     let properties = explorer.properties().iter().enumerate().map(|(place, property)| {
         let seen = explorer.found().iter().any(|found| found.property == place);
-        // While states are left, a property that was not seen to break may still break.
+        // While states remain unexplored, a property that has held so far may still be violated.
         let (expect, holds) = match property.expect {
             Expect::Always => ("always", if seen { Some(false) } else { all.then_some(true) }),
             Expect::Sometimes => ("sometimes", if seen { Some(true) } else { all.then_some(false) }),

@@ -16,7 +16,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-/// The work that is done between two looks at the clock.
+/// The amount of work to do between checks of the elapsed time.
 const SLICE: u32 = 20_000;
 
 /// The arguments of `quorate find`.
@@ -82,7 +82,7 @@ fn seconds(text: &str) -> Result<f64, String> {
     number.ok_or_else(|| format!("expected a number of seconds from 0 to {SECONDS_MAX}"))
 }
 
-/// Reads a shard, `I/N`.
+/// Parses the value of `--shard`, which is written as `I/N`.
 pub(crate) fn shard(text: &str) -> Result<Shard, String> {
     parse_shard(text).ok_or_else(|| format!("expected {SHARD_FORM}"))
 }
@@ -163,7 +163,8 @@ impl Find {
     }
 }
 
-/// Checks that a word is among the known names.
+/// Checks that `word`, the value of the command-line option `option`, is one of the `known` names, and returns that
+/// name.
 fn known_name(option: &str, word: &str, known: &[&'static str], lang: Lang) -> Result<&'static str, Failure> {
     known.iter().copied().find(|name| *name == word).ok_or_else(|| {
         let names = known.join(", ");

@@ -1,4 +1,4 @@
-//! Sorts the files of a folder for `quorate verify`, so that no run is left out in silence.
+//! Classifies the files in a folder for `quorate verify`, so that no scenario is skipped silently.
 
 use super::input;
 use super::pages::Format;
@@ -13,17 +13,17 @@ use std::path::{Path, PathBuf};
 
 const JSON: [&str; 3] = ["json", "jsonc", "json5"];
 const YAML: [&str; 2] = ["yaml", "yml"];
-/// The endings of pages that may show runs, but in a format that is not read.
+/// The extensions of page formats that may embed runs, but that `verify` cannot parse.
 const FOREIGN: [&str; 10] = ["adoc", "asciidoc", "astro", "jsx", "njk", "org", "svelte", "tsx", "txt", "vue"];
 /// The largest file that is parsed to tell whether it is a scenario, in bytes.
 const PARSED_MAX: usize = 16 * DOCUMENT_MAX;
-/// Fields that few other documents have.
+/// Scenario fields that are rare in other JSON documents.
 const TELLING: [&str; 4] = ["claims", "faults", "story", "weights"];
 
-/// What a file is to the check.
+/// How `quorate verify` treats a file.
 pub(crate) enum Kind {
     Page(Format),
-    /// A scenario, or what is meant as one.
+    /// A file that appears to be a scenario, although it may be invalid.
     Document,
     /// A file that may contain a run but cannot be checked, with the reason.
     Doubtful(Text),
@@ -33,13 +33,13 @@ pub(crate) enum Kind {
     Ignored,
 }
 
-/// The files in a folder that matter to the check, in the order of their names.
+/// Lists and classifies the files in a folder that are relevant to `verify`, sorted by name, with ignored files last.
 pub(crate) fn files(folder: &Path, lang: Lang) -> Vec<(PathBuf, Kind)> {
     let (mut files, mut unseen) = (Vec::new(), BTreeSet::new());
     for entry in WalkBuilder::new(folder).follow_links(true).sort_by_file_name(Ord::cmp).build() {
         let path = match entry {
             Ok(entry) => entry.into_path(),
-            // Links that lead nowhere or in a circle hide no file.
+            // Dangling and circular symlinks can be skipped safely.
             Err(error) if error.io_error().is_none_or(|error| error.kind() == ErrorKind::NotFound) => {
                 continue;
             }
@@ -68,7 +68,7 @@ fn ending(path: &Path) -> String {
     path.extension().unwrap_or_default().to_string_lossy().to_lowercase()
 }
 
-/// `None` for a file that has nothing to do with runs.
+/// Classifies a file, or returns `None` if it is unrelated to scenarios.
 fn kind(path: &Path, lang: Lang) -> Option<Kind> {
     if let Some(format) = Format::of(path) {
         return Some(Kind::Page(format));
@@ -95,7 +95,8 @@ fn kind(path: &Path, lang: Lang) -> Option<Kind> {
     (is(&FOREIGN) && has_run).then_some(Kind::Doubtful(text!("this page format is not supported")))
 }
 
-/// Tells a scenario from other JSON by two signs, so that one typo cannot hide it.
+/// Distinguishes a scenario from other JSON. It uses more than one indicator, so that a single typo cannot hide a
+/// scenario.
 pub(super) fn of_json(text: &str) -> Option<Kind> {
     let Some(Ok(value)) = Deserializer::from_str(text).into_iter::<Value>().next() else {
         let words = words(text);

@@ -1,12 +1,13 @@
-//! Arranges a program's command line for people: subcommands in groups, and one spelling for like options.
+//! Groups the subcommands in the help text, and gives similar options consistent names.
 //!
-//! [`command`](super::command) has neither: a fixed list would hide the subcommands that another program adds, and a new
-//! spelling could collide with one of its options.
+//! The shared CLI definition in [`command`](super::command) neither groups subcommands nor renames options, because
+//! other programs extend it. A fixed list would hide their subcommands, and a new option name could collide with
+//! theirs.
 
 use clap::{Arg, Command};
 use std::fmt::Write;
 
-/// The subcommands by what one wants to do, first things first. A program need not have them all.
+/// The subcommands grouped by purpose, in display order. A program may lack some of them.
 const GROUPS: [(&str, &[&str]); 6] = [
     ("Watch a run", &["serve", "list", "tell", "run"]),
     ("Test a scenario", &["verify", "find", "sweep", "compare", "explore"]),
@@ -16,7 +17,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Build your own", &["new", "protocols", "schema"]),
 ];
 
-/// The finished command of a program, with its help in groups and its options spelled alike.
+/// Returns `command` with its subcommands grouped in the help text, and its option names made consistent.
 pub(super) fn arranged(command: Command) -> Command {
     let has_grade = command.find_subcommand("grade").is_some();
     let command = command.mut_subcommands(|subcommand| {
@@ -29,7 +30,8 @@ pub(super) fn arranged(command: Command) -> Command {
     ))
 }
 
-/// `-o` and `--out` name the file that a subcommand makes, and `--json` prints its result as JSON.
+/// Makes an option's name consistent across subcommands: `-o` and `--out` set the output file, and `--json` prints
+/// JSON.
 fn spelled(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
     match (subcommand, option.get_long().unwrap_or_default()) {
         (_, "out") => option.short('o'),
@@ -40,7 +42,7 @@ fn spelled(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
     }
 }
 
-/// The list of subcommands. Those of no group come last.
+/// Formats the list of subcommands for the help text. Ungrouped subcommands come last.
 fn groups(command: &Command) -> String {
     let line = |own: &Command| (own.get_name().to_owned(), own.get_about().unwrap_or_default().to_string());
     let grouped = GROUPS.map(|(heading, names)| {

@@ -1,4 +1,4 @@
-//! Reads files as text, however they were saved. Every subcommand reads through here.
+//! Reads text files with any encoding and line endings. Every subcommand reads its input through this module.
 
 use super::Failure;
 use crate::model::{Lang, Text, said};
@@ -14,7 +14,7 @@ pub(crate) const LIST_MAX_MB: u64 = 64;
 /// The size limit for the output of one shard of a sweep. It has room for about a million runs.
 pub(crate) const SWEEP_MAX_MB: u64 = 512;
 
-/// The first bytes of files that are mistaken for text files, and what they are.
+/// The magic bytes of file formats that users mistake for plain text, each with a description.
 const SIGNATURES: [(&[u8], Text); 7] = [
     (b"PK\x03\x04", text!("a workbook, an office document or a ZIP archive")),
     (b"\xd0\xcf\x11\xe0", text!("a workbook or an office document")),
@@ -25,12 +25,12 @@ const SIGNATURES: [(&[u8], Text); 7] = [
     (b"\0\0\xfe\xff", text!("UTF-32")),
 ];
 
-/// The name of a file in messages; `-` is standard input.
+/// Returns the name of a file for use in messages. The path `-` means standard input.
 pub(crate) fn name(path: &Path) -> String {
     if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() }
 }
 
-/// Like [`read`], but refuses a file or a pipe with more than `most_mb` MB.
+/// Like [`read`], but fails if the file or pipe holds more than `most_mb` MB.
 pub(crate) fn whole(path: &Path, most_mb: u64, lang: Lang) -> Result<String, Failure> {
     let (name, most, mut bytes) = (name(path), most_mb << 20, Vec::new());
     let mut size = path.metadata().ok().filter(|_| path != Path::new("-")).map_or(0, |known| known.len());
@@ -49,10 +49,10 @@ pub(crate) fn whole(path: &Path, most_mb: u64, lang: Lang) -> Result<String, Fai
     text_of(&name, bytes, false, lang)
 }
 
-/// The text of a file, without a byte order mark, and with `\n` for a `\r` that ends a line alone.
+/// Reads a file as text, removing any byte order mark and replacing each lone `\r` with `\n`.
 ///
-/// Of a text that is longer than `most` bytes, only a beginning is read. That is longer than `most` too, so that the
-/// caller can refuse it.
+/// If the text is longer than `bytes_max`, only a prefix is read. The prefix is also longer than `bytes_max`, so
+/// that the caller can detect this and reject the file.
 pub(crate) fn read(path: &Path, most: usize, lang: Lang) -> Result<String, Failure> {
     let name = name(path);
     let read = open(path).and_then(|file| beginning(file, most));
@@ -76,13 +76,15 @@ fn text_of(name: &str, bytes: Vec<u8>, is_cut: bool, lang: Lang) -> Result<Strin
     Ok(with_line_feeds(decoded(bytes, is_cut)))
 }
 
-/// The lines of a text that are not blank, with their numbers. Joined files have a byte order mark in each part.
+/// Returns the non-blank lines with their line numbers. Byte order marks are stripped from every line, because
+/// concatenated files may contain several.
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let lines = text.lines().map(|line| line.trim_start_matches('\u{feff}').trim());
     (1..).zip(lines).filter(|(_, line)| !line.is_empty())
 }
 
-/// Reads enough bytes for a text of more than `most`, and says whether the file may go on.
+/// Reads enough bytes to decode to more than `bytes_max` bytes of text. Also returns whether the input may have
+/// been truncated.
 fn beginning(mut from: impl Read, most: usize) -> io::Result<(Vec<u8>, bool)> {
     let (mut bytes, most) = (Vec::new(), (most as u64).saturating_add(4));
     let mut is_cut = from.by_ref().take(most).read_to_end(&mut bytes)? as u64 == most;
@@ -95,7 +97,8 @@ fn beginning(mut from: impl Read, most: usize) -> io::Result<(Vec<u8>, bool)> {
 /// Decodes a file. UTF-8 is not copied, as a history may be large.
 fn decoded(mut bytes: Vec<u8>, is_cut: bool) -> String {
     let encoding = match Encoding::for_label(encoding_of(&bytes).as_bytes()).unwrap_or(UTF_8) {
-        // The cut may be within a character, and other encodings may give a text that is short enough to pass as whole.
+        // Treat truncated input as UTF-8. It may end within a character, and another encoding could yield a text
+        // short enough to seem complete.
         guess if (guess == GBK || guess == WINDOWS_1252) && is_cut => UTF_8,
         guess if guess == GBK => detected(&bytes, b"cn"),
         guess if guess == WINDOWS_1252 => detected(&bytes, b"fr"),
@@ -110,7 +113,7 @@ fn decoded(mut bytes: Vec<u8>, is_cut: bool) -> String {
     String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned())
 }
 
-/// The legacy encoding of a file: the usual one in the country of this domain, unless the text speaks for another.
+/// Guesses a file's legacy encoding. The top-level `domain` selects the country whose usual encoding is the default.
 fn detected(bytes: &[u8], domain: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(beyond_ascii(bytes), false);

@@ -1,4 +1,5 @@
-//! The subcommands that only `quorate` itself has. Programs that extend [`command`] may use their names.
+//! The subcommands specific to the `quorate` binary. Programs that extend [`command`] do not inherit them, and may
+//! reuse their names.
 
 use super::page::{Effort, Page};
 use super::{Failure, carry_out, class, command, course, exec, execute, help, list, serve, site, terminal};
@@ -61,14 +62,15 @@ Examples:
     Completions { shell: Shell },
 }
 
-/// The description of the program `quorate`: [`command`], and the subcommands that other programs do not inherit.
+/// Returns the full CLI definition of `quorate`, which is [`command`] plus the subcommands that other programs do
+/// not inherit.
 #[doc(hidden)]
 #[must_use]
 pub fn whole() -> clap::Command {
     help::arranged(Installed::augment_subcommands(command()))
 }
 
-/// The program `quorate`. `carried` is the page as a gzipped tar archive.
+/// The entry point of the `quorate` binary. `embedded_page` is the playground as a gzipped tar archive.
 #[doc(hidden)]
 #[must_use]
 pub fn main(carried: Option<&[u8]>) -> ExitCode {

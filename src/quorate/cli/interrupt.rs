@@ -1,4 +1,4 @@
-//! Puts off Ctrl-C and its like, so that a subcommand can stop its nodes or print what it has.
+//! Defers Ctrl-C and other termination signals, so that a subcommand can stop its nodes or print partial results.
 
 use super::terminal::Escaping;
 use signal_hook::consts::{SIGINT, SIGTERM, TERM_SIGNALS};
@@ -10,13 +10,14 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
 use std::thread;
 use std::time::Duration;
 
-/// Signals within this time are one: npm's wrapper and `timeout` pass on what the whole group has got.
+/// Signals within this interval count as one, because npm's wrapper and `timeout` forward a signal that the whole
+/// process group has already received.
 const ECHO: Duration = Duration::from_millis(200);
 
-/// Signals end the command again once this is dropped.
+/// Catches termination signals while it exists. Dropping it restores their default behaviour.
 #[derive(Default)]
 pub(super) struct Interrupt {
-    /// The latest signal, or 0.
+    /// The number of the most recently caught signal, or 0 if none has been caught.
     signal: Arc<AtomicUsize>,
     is_released: Arc<AtomicBool>,
 }
@@ -62,15 +63,15 @@ impl Interrupt {
         Some(self.signal.load(SeqCst) as u8).filter(|signal| *signal != 0).map(|signal| 128 + signal)
     }
 
-    /// Ends the process by the signal that was caught, as only that stops a loop in a shell. Where signals cannot do
-    /// that, returns the exit code.
+    /// Terminates the process with the caught signal, because only that stops a shell loop. On platforms where this
+    /// is impossible, returns the exit code instead.
     pub fn pass_on(&self) -> u8 {
         #[cfg(unix)]
         let _ = signal_hook::low_level::emulate_default_handler(self.signal.load(SeqCst) as c_int);
         self.exit_code().unwrap_or_default()
     }
 
-    /// An output that goes on to standard error if Ctrl-C has also ended the reader of its pipe.
+    /// Wraps `out` so that output goes to standard error if Ctrl-C has also killed the reader of the pipe.
     pub fn rescuing<W: Write>(&self, out: W) -> impl Write {
         Rescuing(self, out)
     }
@@ -79,7 +80,8 @@ impl Interrupt {
 struct Rescuing<'a, W>(&'a Interrupt, W);
 
 impl<W> Rescuing<'_, W> {
-    /// Whether an error is that of a reader that Ctrl-C has ended. Some programs' pipes are sockets.
+    /// Returns whether an error means that Ctrl-C killed the pipe's reader. Connection resets count too, because
+    /// some programs use sockets as pipes.
     fn has_ended_reader(&self, error: &io::Error) -> bool {
         self.0.is_caught() && matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset)
     }

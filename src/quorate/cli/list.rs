@@ -1,4 +1,4 @@
-//! `quorate list`, and the names that are near a mistyped one.
+//! `quorate list`, and suggestions for mistyped scenario names.
 
 use super::{Failure, complain, table};
 use crate::lookup::{items, notes, search};
@@ -6,12 +6,13 @@ use crate::model::{Lang, said};
 use std::io::Write;
 use strsim::normalized_damerau_levenshtein as likeness;
 
-/// The number of names that are offered for a mistyped one.
+/// The number of names to suggest for a mistyped name.
 const OFFERED: usize = 3;
-/// The share of a word that must fit some name, for it to be taken as mistyped.
+/// The minimum similarity to a known name, from 0 to 1, at which a word is treated as a typo.
 const LIKENESS_LEAST: f64 = 0.5;
 
-/// Prints the names and titles that match a query, the best first. Notes go to standard error.
+/// Prints the names and titles of the built-in scenarios that match `query`, best match first. Notes about the
+/// search go to standard error.
 pub(super) fn print(query: &str, lang: Lang, out: &mut impl Write) -> Result<(), Failure> {
     notes(query, lang).iter().for_each(|note| complain(note));
     let rows: Vec<_> =
@@ -23,9 +24,10 @@ pub(super) fn print(query: &str, lang: Lang, out: &mut impl Write) -> Result<(),
     table::print(&rows, 2, out)
 }
 
-/// A clause with the names that are most like a word, as a whole or in one of their two parts.
+/// Returns a hint that lists the scenario names most similar to `word`. Both the full names and their parts on
+/// either side of the `/` are compared.
 pub(super) fn offer(word: &str, lang: Lang) -> String {
-    // A long word is no mistyped name, and would take long to compare.
+    // Truncate the word, because a very long word is not a typo and would be slow to compare.
     let word: String = word.to_lowercase().chars().take(100).collect();
     let score =
         |name: &str| name.split('/').chain([name]).map(|part| likeness(&word, part)).fold(0.0, f64::max);

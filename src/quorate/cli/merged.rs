@@ -1,4 +1,4 @@
-//! `quorate find --merge`: joins the reports of the shards of a search.
+//! `quorate find --merge`: merges the reports from the shards of a search.
 
 use super::{Failure, input};
 use crate::model::{Lang, said};
@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// The reports of several shards as the report of one search. Its failure is the one with the lowest schedule: the
-/// same that a single process would have found.
+/// Merges shard reports into one report. It keeps the counterexample with the lowest schedule number, which a
+/// single process would also have found first.
 pub(crate) fn merged(files: &[PathBuf], lang: Lang) -> Result<Value, Failure> {
     let mut whole = Whole::default();
     for file in files {
@@ -20,7 +20,7 @@ pub(crate) fn merged(files: &[PathBuf], lang: Lang) -> Result<Value, Failure> {
 
 #[derive(Default)]
 struct Whole {
-    /// The fingerprint of the search, and its seed.
+    /// The hash of the search's scenario and options, and its random seed. All merged reports must agree on both.
     search: Option<(String, u64)>,
     shards: BTreeSet<(u64, u64)>,
     tried: u64,
@@ -28,13 +28,13 @@ struct Whole {
     unchecked: Vec<Value>,
     seconds: f64,
     rules: u64,
-    /// The rules that no shard has seen.
+    /// The protocol rules that fired in none of the shards.
     never: Option<Vec<Value>>,
     found: Option<(u64, Value)>,
     is_interrupted: bool,
 }
 
-/// The reason why a line does not belong to the others.
+/// The reason why a line cannot be merged with the other reports.
 enum Misfit {
     NoReport,
     OtherSearch,
@@ -105,7 +105,7 @@ impl Whole {
     fn report(self) -> Value {
         let of = self.shards.first().map_or(1, |(_, of)| *of);
         let names: Vec<String> = self.shards.iter().map(|(index, of)| format!("{index}/{of}")).collect();
-        // All shards together are the whole search.
+        // If all shards are present, report the search as unsharded.
         let shard = if names.len() as u64 == of { "0/1".to_owned() } else { names.join(", ") };
         let never = self.never.unwrap_or_default();
         let (search, seed) = self.search.unwrap_or_default();

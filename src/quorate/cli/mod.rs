@@ -273,7 +273,7 @@ enum Format {
 }
 
 impl Format {
-    /// The format of the events; `None` if it lists something else.
+    /// Returns the corresponding trace format, or `None` if this format does not list events.
     const fn of_events(self) -> Option<TraceFormat> {
         match self {
             Self::Text => Some(TraceFormat::Text),
@@ -285,7 +285,7 @@ impl Format {
     }
 }
 
-/// Reads the code of a language.
+/// Returns the parser for the language code in `--lang`.
 fn language() -> impl TypedValueParser<Value = Lang> {
     PossibleValuesParser::new(Lang::CODES).map(|code| Lang::of(&code).unwrap_or_default())
 }
@@ -306,7 +306,7 @@ impl From<io::Error> for Failure {
 }
 
 impl Failure {
-    /// The refusal of a scenario from this source.
+    /// Creates the error for an invalid scenario that was read from `source`.
     fn refused(source: &str, refusal: &Refusal, lang: Lang) -> Self {
         Self::Input(format!("{source}: {}", refusal.sentence(lang)))
     }
@@ -321,7 +321,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// Exit code if a claim is broken, or a search has found a failure.
+/// Exit code if a claim or check fails, or a search finds a counterexample.
 const BROKEN: u8 = 1;
 /// Exit code for invalid input; `clap` uses it as well.
 pub const BAD_INPUT: u8 = 2;
@@ -330,20 +330,20 @@ const BAD_OUTPUT: u8 = 3;
 /// Exit code if a search reached its memory limit.
 const OUT_OF_MEMORY: u8 = 4;
 
-/// The description of all subcommands. Another program can add its own.
+/// Returns the `clap` definition of the shared subcommands, to which another program can add its own.
 #[must_use]
 pub fn command() -> clap::Command {
     Cli::command()
 }
 
-/// Carries out a subcommand of [`command`].
+/// Executes a subcommand of [`command`].
 #[must_use]
 pub fn execute(arguments: &ArgMatches) -> ExitCode {
     let cli = Cli::from_arg_matches(arguments).unwrap_or_else(|error| error.exit());
     carry_out(|out| cli.command.execute(cli.lang, out))
 }
 
-/// Lets a subcommand write to standard output, and reports its failure.
+/// Runs a subcommand with buffered standard output, prints any error and returns the exit code.
 fn carry_out(
     work: impl FnOnce(&mut Escaping<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, Failure>,
 ) -> ExitCode {
@@ -372,7 +372,7 @@ fn carry_out(
     }
 }
 
-/// Ignores a closed pipe: the caller has more to do than to print.
+/// Ignores a broken pipe, for callers that must continue even if nobody reads their output.
 fn unless_gone(written: io::Result<()>) -> Result<(), Failure> {
     match written {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
@@ -380,7 +380,7 @@ fn unless_gone(written: io::Result<()>) -> Result<(), Failure> {
     }
 }
 
-/// Prints a message to standard error. If that is closed too, it is ignored.
+/// Prints a message to standard error, ignoring any write error.
 fn complain(what: &dyn fmt::Display) {
     let _ = writeln!(io::stderr(), "quorate: {}", escaped(&what.to_string()));
 }
@@ -408,7 +408,7 @@ impl Command {
             Self::Find(search) => search.execute(lang, out),
             Self::Compare(comparison) => comparison.execute(lang, out),
             Self::Sweep(sweep) => sweep.execute(lang, out),
-            // SVG has escapes of its own.
+            // Bypass terminal escaping, because SVG has its own escaping.
             Self::Render(picture) => picture.execute(lang, &mut out.0),
             Self::Link { scenario, at, base } => {
                 let (scenario, named) = source::scenario(&scenario, lang)?;
@@ -443,7 +443,7 @@ impl Command {
     }
 }
 
-/// Reads a time given in ms on the command line.
+/// Converts an option's value in ms to a `Span`, or fails if it is outside `range`.
 fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Result<Span, Failure> {
     let (least, most) = (range.start().as_ms(), range.end().as_ms());
     if (least..=most).contains(&ms) {
@@ -462,19 +462,18 @@ fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Resul
     )))
 }
 
-/// The sentence about a violated property.
 fn violated(violation: &Violation, lang: Lang) -> String {
     let (property, sentence) = (violation.property.name.get(lang), violation.witness.sentence(lang));
     said!(lang, "{property} is violated at {at} ms: {sentence}", property, at = violation.at, sentence)
 }
 
-/// The sentence about the checks that a run has skipped, if any.
+/// Describes the checks that a run skipped, or returns `None` if it skipped none.
 fn skipped(run: &dyn crate::sim::Cluster, lang: Lang) -> Option<String> {
     let checks = crate::verdict::unchecked(run).into_iter();
     crate::verdict::not_checked(checks.map(|check| (check.property.name.get(lang), check.why.en)), lang)
 }
 
-/// The number of records that are printed at once.
+/// The number of trace records that are formatted for each write to the output.
 const PIECE: usize = 1_000;
 
 /// Prints the trace of a run, or only its fingerprint if no format is given.
@@ -517,7 +516,7 @@ fn run(
     for violation in run.cluster.violations() {
         let is_defect = defect == Some(violation.property);
         let what = if is_defect { violation.witness.sentence(lang) } else { violated(violation, lang) };
-        // The nodes of a real system go by their own names.
+        // Use the real node names for a recording.
         let what = if scenario.recording.is_some() { scenario.names(lang).apply(&what) } else { what };
         complain(&format_args!("{name}: {what}"));
         let (entry, id) = (scenario.entry, violation.property.id);
@@ -532,7 +531,7 @@ fn run(
     for sentence in objection.into_iter().chain(skipped(&*run.cluster, lang)) {
         complain(&format_args!("{name}: {sentence}"));
     }
-    // A violation is named even if the reader of the trace has left, as in `| head`.
+    // Propagate write errors only now, so that violations are reported even if the pipe was closed, as by `| head`.
     printed?;
     if run.cut_short {
         let at = run.cluster.computed();

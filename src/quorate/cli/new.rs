@@ -1,4 +1,4 @@
-//! `quorate new`: writes a scenario file, or a package for a protocol of one's own.
+//! `quorate new`: creates a scenario file, or a Cargo package for a custom protocol.
 
 use super::page::SOURCE;
 use super::{Failure, output, source};
@@ -9,7 +9,7 @@ use std::fs;
 use std::io::{ErrorKind, Write};
 use std::path::Path;
 
-/// The files of the package. Its protocol is called `my-protocol` in them.
+/// The template files of the package, which use `my-protocol` as a placeholder for its name.
 const FILES: [(&str, &str); 6] = [
     ("Cargo.toml", include_str!("template/package.toml")),
     ("README.md", include_str!("template/README.md")),
@@ -112,7 +112,8 @@ fn write(folder: &Path, id: &str) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The dependency on the kit: the commit or the clone that this command was built from, or else its release.
+/// Returns the Cargo dependency specification for `quorate-kit`: the git commit or local clone from which this
+/// binary was built or, failing that, its version.
 fn kit() -> String {
     let (source, quoted) = (Path::new(SOURCE), |text: &str| serde_json::Value::from(text));
     let installed = std::env::current_exe()
@@ -121,14 +122,14 @@ fn kit() -> String {
     if let Some((address, commit)) = installed.as_deref().and_then(commit) {
         format!("{{ git = {}, rev = {} }}", quoted(address), quoted(commit))
     } else if source.join("src/kit").is_dir() && !source.join(".cargo-ok").exists() {
-        // Cargo marks the folders of its cache with that file, and removes them in time.
+        // `.cargo-ok` marks a folder in Cargo's cache, which is unsuitable because Cargo eventually deletes it.
         format!("{{ path = {} }}", quoted(&source.join("src/kit").to_string_lossy()))
     } else {
         format!("\"{}\"", env!("CARGO_PKG_VERSION"))
     }
 }
 
-/// The repository and the commit of this command in Cargo's list of installed packages, if it came from git.
+/// Finds this binary's repository URL and commit in Cargo's list of installed packages, if it was installed from git.
 fn commit(installed: &str) -> Option<(&str, &str)> {
     let line = installed.lines().find_map(|line| line.strip_prefix("\"quorate "))?;
     let (address, commit) = line.split_once(" (git+")?.1.split_once(")\" =")?.0.rsplit_once('#')?;

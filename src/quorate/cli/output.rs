@@ -1,4 +1,5 @@
-//! Writes files. A subcommand calls [`check`] before it starts its work, and [`write()`] or [`save`] afterwards.
+//! Writes output files. A subcommand calls [`check_paths`] before it starts its work, and [`write()`] or [`save`]
+//! afterwards.
 
 use super::{Failure, complain, input};
 use crate::model::{Lang, said};
@@ -11,7 +12,7 @@ use std::path::{Path, PathBuf, is_separator};
 /// The longest chain of symbolic links that is followed, as on Linux.
 const LINKS_MAX: usize = 40;
 
-/// Refuses an output that is also an input, is named twice or cannot be written.
+/// Fails if an output file is also an input, is specified twice or cannot be written.
 ///
 /// Each output is an option and its value, if it was given. The input `-` is standard input.
 pub(super) fn check(
@@ -136,7 +137,8 @@ fn is_open_as(file: &Path, stream: io::Result<Handle>) -> bool {
     matches!((Handle::from_path(file), stream), (Ok(file), Ok(stream)) if file == stream)
 }
 
-/// Compares only regular files, because opening a named pipe would block.
+/// Returns whether writing `output` would overwrite `input`. Only regular files are compared, because opening a
+/// named pipe would block.
 fn overwrites(output: &Path, input: &Path) -> bool {
     if input == Path::new("-") {
         return output.is_file() && is_open_as(output, Handle::stdin());
@@ -155,7 +157,7 @@ fn collide(one: &Path, other: &Path) -> bool {
 /// Tests whether a file can be written, without changing it.
 fn probe(path: &Path) -> io::Result<()> {
     match Target::of(path)? {
-        // Closing a named pipe would end its reader.
+        // Do not open a stream, because closing a named pipe would send end-of-file to its reader.
         Target::Stream => Ok(()),
         Target::Existing(path) => File::options().append(true).open(path).map(drop),
         Target::New(path) => {
@@ -180,7 +182,7 @@ fn append(path: &Path, bytes: &[u8]) -> io::Result<()> {
     }
 }
 
-/// A random name in the same folder, because a rename cannot cross file systems.
+/// Returns a random file name in the same folder as `path`, because a rename cannot cross file systems.
 fn temporary(path: &Path) -> PathBuf {
     path.with_file_name(format!(".quorate-{:x}.tmp", RandomState::new().hash_one(0)))
 }

@@ -1,4 +1,4 @@
-//! Converts pictures to PNG.
+//! Converts SVG images to PNG.
 
 use super::Failure;
 use crate::model::{Lang, said};
@@ -6,12 +6,12 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 use std::io;
 
-/// Pixels per unit of the picture, so that letters are sharp on any screen.
+/// Pixels per SVG unit, chosen so that text is sharp on high-resolution screens.
 const PIXELS: f32 = 2.0;
 /// Fonts that are likely to be installed, in order of preference.
 const FONTS: [&str; 6] = ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Helvetica", "Arial"];
 
-/// Converts an SVG picture to PNG, with the fonts of this machine.
+/// Converts an SVG image to PNG, using the system fonts.
 pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();

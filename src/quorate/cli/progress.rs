@@ -1,16 +1,15 @@
-//! Tells a person at a terminal that long work goes on. The work continues even if standard error is closed.
+//! Prints progress messages during long operations if standard error is a terminal. Write errors are ignored.
 
 use std::io::{self, IsTerminal, Write};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The time between two messages.
 pub(super) const SAY_EVERY: Duration = Duration::from_secs(2);
 
-/// For work that is done in steps.
+/// Prints rate-limited progress messages for work that is done in steps.
 pub(super) struct Ticker {
-    /// The time of the last message; `None` if nobody watches.
+    /// When the last message was printed, or `None` if standard error is not a terminal.
     said: Option<Instant>,
 }
 
@@ -19,7 +18,7 @@ impl Ticker {
         Self { said: io::stderr().is_terminal().then(Instant::now) }
     }
 
-    /// Prints a line, if it is time for one.
+    /// Prints a progress message if enough time has passed since the previous message.
     pub fn tick(&mut self, line: impl FnOnce() -> String) {
         if self.said.is_some_and(|said| said.elapsed() >= SAY_EVERY) {
             self.said = Some(Instant::now());
@@ -28,7 +27,8 @@ impl Ticker {
     }
 }
 
-/// Does work that has no steps. `line` words the seconds that have passed.
+/// Runs blocking `work` while another thread prints progress messages. `line` formats a message from the elapsed
+/// seconds.
 pub(super) fn meanwhile<T>(line: impl Fn(u64) -> String + Send, work: impl FnOnce() -> T) -> T {
     if !io::stderr().is_terminal() {
         return work();

@@ -1,4 +1,5 @@
-//! `quorate protocols`: prints the catalogue, with the names that scenarios may use.
+//! `quorate protocols`: lists the available protocols, with the names of their settings, flaws, messages and
+//! properties.
 
 use super::Failure;
 use crate::catalogue::{Entry, PROTOCOLS};
@@ -8,7 +9,7 @@ use crate::scenario::gallery;
 use serde_json::{Value, json};
 use std::io::Write;
 
-/// Prints a line per protocol, or all their names as JSON.
+/// Prints one line per protocol, or a full description of each protocol as JSON.
 pub(crate) fn list(json: bool, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     if json {
         writeln!(out, "{}", all(PROTOCOLS.iter(), |entry| described(entry, lang)))?;

@@ -1,4 +1,4 @@
-//! `quorate quorum`: analyses quorum systems, one per line, and those of scenarios.
+//! `quorate quorum`: analyses quorum systems, which are given one per line or taken from a scenario.
 
 use super::progress::meanwhile;
 use super::readable::{self, Output};
@@ -13,7 +13,7 @@ use serde_json::{Deserializer, Map, Value, json};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-/// The possible lines of input.
+/// The help text that describes the input format.
 pub(crate) const HELP: &str = r#"Systems:
   {"threshold": {"n": 5, "r": 3, "w": 3}}             any 3 of 5 nodes to read, any 3 to write
   {"weighted": {"votes": [2, 1, 1], "r": 2, "w": 3}}  2 votes to read, 3 to write
@@ -40,7 +40,8 @@ Optional fields alongside the system:
 
 A strategy specifies how often to use each quorum, given the fraction of reads in "reads". It minimises the metric in "least" (load, network or latency) and keeps the other metrics within the limits in "most". It always contacts enough nodes to tolerate the number of failures in "failures"."#;
 
-/// Answers every question in some files. An invalid one is reported and skipped.
+/// Analyses every quorum system in `files`, or on standard input if there are none. Invalid input is reported and
+/// skipped.
 pub(crate) fn answer(
     files: &[PathBuf],
     output: Output,
@@ -57,7 +58,7 @@ pub(crate) fn answer(
     Ok(code)
 }
 
-/// Reports an invalid input and returns its exit code, so that the others can continue.
+/// Prints an input error and converts it to an exit code, so that the remaining inputs can still be processed.
 pub(crate) fn told(answered: Result<u8, Failure>) -> Result<u8, Failure> {
     match answered {
         Err(failure @ Failure::Input(_)) => {
@@ -72,7 +73,7 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
     if let Some(word) = path.to_str().filter(|word| *word != "-" && !path.exists()) {
         return of_scenario(source::label(word), &source::read(word, lang)?.0, output, lang, out);
     }
-    // Joined files have a byte order mark in each part.
+    // Concatenated files may contain several byte order marks.
     let (name, text) =
         (input::name(path), input::whole(path, input::LIST_MAX_MB, lang)?.replace("\n\u{feff}", "\n"));
     if !has_question(&scenario::unfenced(&text)) {
@@ -117,7 +118,7 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
     Ok(code)
 }
 
-/// Whether any part of a text is a valid question.
+/// Returns whether `text` contains at least one valid quorum query.
 fn has_question(mut text: &str) -> bool {
     while !text.is_empty() {
         let (question, rest) = text.split_at(first_length(text));
@@ -129,7 +130,8 @@ fn has_question(mut text: &str) -> bool {
     false
 }
 
-/// Prints an answer for each pair of phases whose quorums must meet, in each group of nodes that has quorums of its own.
+/// Analyses a scenario's quorums. Prints one result for each pair of protocol phases whose quorums must overlap, in
+/// each group of nodes that has its own quorums.
 fn of_scenario(
     name: &str,
     scenario: &Scenario,
@@ -159,7 +161,7 @@ fn of_scenario(
     let mut pairs: Vec<_> = spec.must_meet.iter().map(|pair| [pair.a, pair.b]).collect();
     pairs.sort_by_key(|[read, write]| read == write);
     if pairs.is_empty() {
-        // A protocol that promises nothing of its quorums still has one phase to read and one to write.
+        // If the protocol guarantees no overlap, treat its first phase as the read and its last phase as the write.
         pairs.push([0, last]);
     }
     for rule in scenario.rules() {
@@ -207,7 +209,8 @@ fn of_scenario(
     Ok(0)
 }
 
-/// The answer for two phases of a rule, as reads and writes.
+/// Analyses two protocol phases of a quorum rule. `pair` holds the indices of the phases to treat as the read and
+/// the write.
 fn of_phases(rule: &Rule, pair: [usize; 2], nodes: &[String]) -> Result<Value, crate::quorum::Unanswered> {
     let others = pair.map(|phase| rule.other(phase).cloned());
     let is_mixed = others[0].is_some() != others[1].is_some();
@@ -215,20 +218,21 @@ fn of_phases(rule: &Rule, pair: [usize; 2], nodes: &[String]) -> Result<Value, c
     let mut answer =
         Row { asked: Map::new(), rule, nodes: nodes.to_vec(), costs: None, wish: None }.report()?;
     if is_mixed && let Some(fields) = answer.as_object_mut() {
-        // The arithmetic of votes says nothing about a phase that has a written rule.
+        // Vote thresholds are meaningless for a phase that has a custom quorum expression.
         fields.retain(|field, _| !matches!(field.as_str(), "r" | "w") && !field.ends_with("rule_holds"));
     }
     Ok(answer)
 }
 
-/// The answer to a question, and its fields that have no effect.
+/// Parses and analyses one JSON description of a quorum system. Returns the analysis and the names of the unknown
+/// fields that were ignored.
 fn report(question: &str) -> Result<(Value, Vec<String>), Box<dyn std::error::Error>> {
     let (row, ignored) = ask::quorum_row(question)?;
     Ok((row.report()?, ignored))
 }
 
-/// The length of the first question or blank line, in whole lines. A question may be indented over several lines; one
-/// that is broken ends where the next object begins.
+/// Returns the length in bytes of the first query or blank line, up to the end of a line. A query may span several
+/// indented lines. A malformed query ends where the next object starts.
 fn first_length(text: &str) -> usize {
     let first = text.split_inclusive('\n').next().unwrap_or_default();
     if first.trim().is_empty() {

@@ -1,14 +1,14 @@
-//! Results for people at a terminal, worded from the JSON objects that programs get.
+//! Formats the JSON results of subcommands as human-readable text for a terminal.
 
 use crate::model::{Lang, Text, said};
 use clap::Args;
 use serde_json::Value;
 use std::io::{self, IsTerminal, Write};
 
-/// The most nodes of a set, or quorums of a list, that are named.
+/// The maximum number of items, such as nodes or quorums, to print from a list.
 const NAMED_MAX: usize = 12;
 
-/// The lines for a result.
+/// A function that formats a JSON result as lines of text.
 type Wording = fn(&Value, Lang) -> Vec<String>;
 
 /// The choice between JSON and sentences.
@@ -35,7 +35,7 @@ impl Output {
     }
 }
 
-/// A text without its quotation marks, or a number.
+/// Formats a JSON value, omitting the quotation marks around a string.
 fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
@@ -44,7 +44,7 @@ fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The first items of a list.
+/// Joins the first items of a JSON array with commas, adding an ellipsis if there are more.
 fn listed(list: &Value, each: fn(&Value) -> String) -> String {
     let more = (items(list).len() > NAMED_MAX).then(|| "…".to_owned());
     items(list).iter().take(NAMED_MAX).map(each).chain(more).collect::<Vec<_>>().join(", ")
@@ -58,7 +58,7 @@ fn indented(lines: impl IntoIterator<Item = String>) -> impl Iterator<Item = Str
     lines.into_iter().map(|line| format!("  {line}"))
 }
 
-/// The result of `quorate check`.
+/// Formats the result of `quorate check`.
 pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
     let verdict = match result["verdict"].as_str() {
         Some("linearizable") if result["warning"].is_string() => {
@@ -89,7 +89,7 @@ pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// The result of `quorate find`.
+/// Formats the result of `quorate find`.
 pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     let (found, coverage) = (&result["found"], &result["coverage"]);
     let [tried, seconds, undecided] = ["tried", "seconds", "undecided"].map(|name| plain(&result[name]));
@@ -132,7 +132,7 @@ fn to_watch(link: &Value, lang: Lang) -> Option<String> {
     Some(format!("{}\n  quorate serve --open \"{}\"", said!(lang, "To watch this run:"), link.as_str()?))
 }
 
-/// The result of `quorate explore`.
+/// Formats the result of `quorate explore`.
 pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
     let [distinct, depth, seconds] = ["distinct", "depth", "seconds"].map(|name| plain(&result[name]));
     let mut lines = vec![
@@ -163,7 +163,7 @@ pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// The result of `quorate quorum`.
+/// Formats the result of `quorate quorum`.
 pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
     let verdict = match (result["valid"].as_bool(), items(&result["witness"])) {
         (Some(true), _) => said!(lang, "Every read quorum overlaps every write quorum."),
@@ -197,7 +197,7 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
     add(text!("smallest write quorum size"), known("/min_write_size").map(plain));
     add(text!("failures tolerated for reads"), known("/read_resilience").map(plain));
     add(text!("failures tolerated for writes"), known("/write_resilience").map(plain));
-    // Rounding must not promise a quorum for certain.
+    // Round down, so that an availability below 1 is never shown as 1.
     let down = |share: f64| {
         format!("{:.4}", (share * 1e4 + 1e-9).floor().min(if share < 1.0 { 9999.0 } else { 1e4 }) / 1e4)
     };

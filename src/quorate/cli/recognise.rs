@@ -1,6 +1,6 @@
-//! Recognises what a file is, to name the subcommand that reads it.
+//! Detects the type of an input file, so that an error can suggest the right subcommand.
 //!
-//! A subcommand asks only about input that it cannot use, so a wrong guess never refuses a valid file.
+//! Subcommands use this only for input that they cannot process, so a wrong guess never rejects a valid file.
 
 use super::pages::Format as PageFormat;
 use super::{Failure, folder, source};
@@ -11,19 +11,19 @@ use crate::{ask, survive};
 use serde_json::{Deserializer, Value};
 use std::path::Path;
 
-/// The number of bytes that are looked at.
+/// The number of bytes to inspect at the start of a file.
 const HEAD_MAX: usize = 2 * DOCUMENT_MAX;
 
-/// The endings of programs that are commonly written for Maelstrom.
+/// The file extensions of languages in which Maelstrom nodes are commonly written.
 const PROGRAMS: [&str; 7] = ["py", "go", "rb", "rs", "java", "clj", "sh"];
 
-/// The kinds of input.
+/// The kinds of file that a user may pass to a subcommand.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Content {
     Scenario,
     Lesson,
     Script,
-    /// Source code in another language than JavaScript.
+    /// Source code in a language other than JavaScript.
     Program,
     Recording,
     History,
@@ -36,10 +36,10 @@ pub(super) enum Content {
 }
 
 impl Content {
-    /// The kinds that are read as a scenario.
+    /// The kinds of input file that can be loaded as a scenario.
     pub const RUNS: [Self; 5] = [Self::Scenario, Self::Lesson, Self::Script, Self::Recording, Self::Cluster];
 
-    /// What a file is meant to be. It may still be broken.
+    /// Guesses the intended kind of a file, which may still be invalid.
     pub fn of(path: &Path, text: &str) -> Option<Self> {
         let end = (0..=text.len().min(HEAD_MAX)).rfind(|end| text.is_char_boundary(*end))?;
         let (head, page) = (&text[..end], PageFormat::of(path));
@@ -51,7 +51,7 @@ impl Content {
         let first = first.unwrap_or_default();
         let is_scenario = document.trim_start().starts_with('{')
             && matches!(folder::of_json(&document), Some(folder::Kind::Document));
-        // A scenario may be broken anywhere, and have a link in it.
+        // A malformed scenario may contain a link, and must not be mistaken for a list of links.
         let has_object = document.lines().any(|line| line.trim_start().starts_with('{'));
         if recording::is_recording(head) {
             Some(Self::Recording)
@@ -87,7 +87,7 @@ impl Content {
         }
     }
 
-    /// The refusal that names the subcommand for this kind.
+    /// Returns an error that suggests the right subcommand for this kind of file.
     pub fn refusal(self, name: &str, lang: Lang) -> Failure {
         let what = match self {
             Self::Scenario => {
@@ -139,13 +139,14 @@ impl Content {
     }
 }
 
-/// The refusal of a file that is of none of a subcommand's `own` kinds, but of another's.
+/// Returns an error that suggests another subcommand, if the file has a recognised kind that the current subcommand
+/// does not accept. `own` lists the accepted kinds.
 pub(super) fn misplaced(path: &Path, text: &str, own: &[Content], lang: Lang) -> Option<Failure> {
     let content = Content::of(path, text).filter(|content| !own.contains(content))?;
     Some(content.refusal(&super::input::name(path), lang))
 }
 
-/// Refuses a gallery name or a link, for a subcommand that reads no scenarios.
+/// Fails if `path` is a gallery name or a link. Used by subcommands that do not accept scenarios.
 pub(super) fn refuse_named(path: &Path, lang: Lang) -> Result<(), Failure> {
     let Some(word) = path.to_str().filter(|word| source::is_named(word)) else { return Ok(()) };
     match source::read(word, lang) {

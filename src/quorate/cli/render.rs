@@ -1,4 +1,4 @@
-//! `quorate render`: a run as an image.
+//! `quorate render`: draws a run as an SVG or PNG image.
 
 use super::{Failure, output, source, span, time};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
@@ -10,7 +10,7 @@ use clap::{Args, ValueEnum};
 use std::io::Write;
 use std::path::PathBuf;
 
-/// File extensions that promise a format other than SVG or PNG.
+/// File extensions that imply a format other than SVG or PNG.
 const OTHER_FORMATS: &str = "ai apng avi avif bmp csv doc docx drawio emf eps gif gz heic heif ico jfif jp2 jpeg jpg json \
     jsonl jxl m4v mkv mov mp4 mpeg mpg odg odp ogv pdf ppm ppt pptx ps psd svgz tex tga tif tiff webm webp wmf wmv zip";
 
@@ -175,7 +175,7 @@ impl Render {
         Ok(0)
     }
 
-    /// Whether the output file is a PNG image. Fails if its name promises a format that cannot be written.
+    /// Returns whether the output file is a PNG image. Fails if its extension implies a format that cannot be written.
     fn is_png(&self, lang: Lang) -> Result<bool, Failure> {
         let Some(file) = &self.output else { return Ok(false) };
         let extension = file.extension().unwrap_or_default().to_string_lossy().to_lowercase();

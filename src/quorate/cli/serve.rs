@@ -1,4 +1,4 @@
-//! `quorate serve`: serves the page, and one file, to this machine.
+//! `quorate serve`: serves the playground on localhost, optionally with a file that it reloads on every change.
 
 use super::connection::{self, HEADERS_MAX};
 use super::page::{INDEX, Page};
@@ -31,7 +31,7 @@ pub(super) struct Options {
     open: bool,
 }
 
-/// Serves until the program is stopped.
+/// Serves the playground over HTTP on localhost until the process is stopped.
 pub(super) fn serve(
     options: &Options,
     page: impl FnOnce() -> Result<Page, Failure>,
@@ -53,7 +53,8 @@ pub(super) fn serve(
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, options.port)).map_err(taken)?;
     let address = listener.local_addr().map_err(taken)?;
     let mut page = page()?;
-    // A service worker would outlive this server, and answer for the next program on its port.
+    // Disable the service worker, which would outlive this server and intercept requests for the next program on
+    // this port.
     page.edit("data-offline=\"offline.js\"", "data-offline");
     if file.is_some() {
         page.0.insert("follow.js".into(), include_bytes!("follow.js").into());
@@ -79,7 +80,7 @@ pub(super) fn serve(
         writeln!(out, "{}", said!(lang, "The playground updates whenever {file} changes.", file))?;
     }
     out.flush()?;
-    // The file may still be mended.
+    // Keep serving if the file is invalid, because the user can still fix it.
     if let Some(file) = followed {
         match source::read(file, lang) {
             Ok((scenario, _)) => source::warn(file, &scenario, lang),
@@ -112,7 +113,7 @@ fn explained(status: StatusCode, why: &str) -> Response<Vec<u8>> {
     answer
 }
 
-/// The answer to a request with a foreign host name, or with a method that does not read.
+/// Returns an error response if the request's host is not local, or its method is not GET or HEAD.
 fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Response<Vec<u8>>> {
     let mut headers = request.headers().get_all(HOST).iter();
     let header = headers.next().and_then(|host| Authority::try_from(host.as_bytes()).ok());
@@ -121,7 +122,7 @@ fn refusal(request: &Request<()>, address: SocketAddr, lang: Lang) -> Option<Res
     let (Some(host), None) = (host, headers.next()) else {
         return Some(unreadable(StatusCode::BAD_REQUEST, address, lang));
     };
-    // Any other name may be that of a foreign site, which has pointed it at this machine to read the file.
+    // Prevent DNS rebinding, in which another site points its host name at this machine to read the file.
     if !matches!(host.to_ascii_lowercase().as_str(), "127.0.0.1" | "localhost") {
         let why = said!(
             lang,
@@ -154,21 +155,22 @@ fn answer(request: &Request<()>, page: &Page, file: Option<&Path>) -> Response<V
     }
 }
 
-/// The part of the address from the `#` on that opens a name or a link.
+/// Returns the URL fragment, including the `#`, that opens a gallery name or a link.
 fn fragment(word: &str, lang: Lang) -> Result<String, Failure> {
     let (scenario, at) = source::scenario(word, lang)?;
-    // A link may have more to say, such as the mode.
+    // Keep a link's own fragment, which may have more fields, such as the display mode.
     Ok(source::fragment(word)
         .map_or_else(|| to_link(&scenario, at), |own| format!("#{}", own.trim_start_matches('#'))))
 }
 
-/// The link and the length of the scenario in a file. Recordings have no link, and that of a cluster lacks its notes.
+/// Returns the link and duration of the scenario in a file, as JSON. Returns `None` for recordings, which have no
+/// link, and for cluster descriptions, whose link would omit their notes.
 fn linked(file: &Path) -> Option<Value> {
     let scenario = from_json(&input::read(file, DOCUMENT_MAX, Lang::En).ok()?).ok()?;
     Some(json!({ "link": to_link(&scenario, None), "duration": scenario.duration.as_ms() }))
 }
 
-/// The file, unless the browser has this version.
+/// Responds with the file's contents, or with 304 Not Modified if the browser already has this version.
 fn changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
     let known = fs::metadata(file).ok()?;
     let at = known.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
@@ -176,7 +178,7 @@ fn changed(file: &Path, request: &Request<()>) -> Option<Response<Vec<u8>>> {
     let mut answer = if is_cached(request, &version) {
         empty(StatusCode::NOT_MODIFIED)
     } else {
-        // Others empty it.
+        // Some editors briefly truncate a file while they save it.
         contents("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?)
     };
     answer.headers_mut().insert(ETAG, version.parse().ok()?);

@@ -1,4 +1,4 @@
-//! `quorate site`: writes the page as plain files.
+//! `quorate site`: exports the playground as static files.
 
 use super::page::{self, INDEX, Page};
 use super::{Failure, output};
@@ -7,7 +7,8 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-/// Writes the page into a folder. Files of an earlier version stay, as pages that are open may still ask for them.
+/// Writes the playground to a folder. Files from an earlier version are kept, because open browser tabs may still
+/// request them.
 pub(super) fn write(
     folder: &Path,
     page: impl FnOnce() -> Result<Page, Failure>,
@@ -31,7 +32,7 @@ pub(super) fn write(
     let source = source.map(|source| Path::new(&source).join(INDEX));
     output::check(source.as_slice(), &[("`site`", first.or(Some(&index)))], lang)?;
     let mut files = page()?.0;
-    // The index comes last, so that it never names a file that is not there yet.
+    // Write the index last, so that it never refers to a file that does not exist yet.
     let index = files.remove_entry(INDEX);
     for (name, bytes) in files.into_iter().chain(index) {
         let file = folder.join(name);

@@ -8,12 +8,14 @@ use crate::scenario::{self, DOCUMENT_MAX, Scenario, Words};
 use crate::survive;
 use std::path::Path;
 
-/// The scenario for an argument, and the moment if it is a link that names one. Prints its warnings.
+/// Loads the scenario that a command-line argument specifies, and prints its warnings. Also returns the playback
+/// position, if the argument is a link that contains one.
 pub(crate) fn scenario(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     without_warnings(word, lang).inspect(|(scenario, _)| warn(word, scenario, lang))
 }
 
-/// Prints the ways in which a scenario differs from what its author wrote. It never runs a script, which may hang.
+/// Warns about the ways in which a scenario differs from what its author wrote. Never runs a script, because that
+/// could hang.
 pub(super) fn warn(word: &str, scenario: &Scenario, lang: Lang) {
     scenario.warnings().iter().for_each(|why| print_warning(label(word), why, lang));
     if !scenario.has_script() {
@@ -22,7 +24,7 @@ pub(super) fn warn(word: &str, scenario: &Scenario, lang: Lang) {
 }
 
 fn warn_of_story(word: &str, scenario: &Scenario, lang: Lang) {
-    // Tests check the stories of the gallery.
+    // Skip gallery scenarios, whose stories are checked by tests.
     if !scenario.story.is_empty()
         && scenario::read(word).is_none()
         && let Some(why) = scenario.story_warning(&*scenario.short_run().0)
@@ -35,14 +37,14 @@ pub(super) fn print_warning(name: &str, why: &Words, lang: Lang) {
     complain(&said!(lang, "warning: {name}: {why}", name, why = why.get(lang)));
 }
 
-/// Like [`scenario`], for `verify`, which reports warnings with their lines.
+/// Like [`load_scenario`], but prints no warnings. `verify` reports them itself, with line numbers.
 pub(crate) fn without_warnings(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     let (scenario, at) = read(word, lang)?;
     simulated(word, &scenario, lang)?;
     Ok((scenario, at))
 }
 
-/// Refuses a recording, for a file or an option that needs a simulated run.
+/// Fails if the scenario is a recording. Used where a subcommand or option needs a simulated run.
 pub(crate) fn simulated(name: &str, scenario: &Scenario, lang: Lang) -> Result<(), Failure> {
     if scenario.recording.is_none() {
         return Ok(());
@@ -55,12 +57,12 @@ pub(crate) fn simulated(name: &str, scenario: &Scenario, lang: Lang) -> Result<(
     )))
 }
 
-/// Like [`scenario`], for a run that is played: the argument may also be a recording, but no cluster without a run.
+/// Like [`load_scenario`], but for playback. Accepts a recording, and rejects a cluster description that has no run.
 pub(crate) fn played(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     played_as(word, lang, &|_| None)
 }
 
-/// Like [`played`], but the warnings are about the scenario that `checked` returns, if any.
+/// Like [`load_playable`], but prints the warnings for the scenario that `checked` returns, if any.
 pub(super) fn played_as(
     word: &str,
     lang: Lang,
@@ -107,17 +109,17 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
     Ok((document(path, lang)?, None))
 }
 
-/// Whether an argument is a link or the name of a gallery scenario, and no file.
+/// Returns whether an argument is a link or a gallery name rather than a file.
 pub(super) fn is_named(word: &str) -> bool {
     !Path::new(word).exists() && (fragment(word).is_some() || scenario::read(word).is_some())
 }
 
-/// The name of a gallery scenario or a link in messages.
+/// Returns the name to show for a scenario argument in messages. A link is shown as "link".
 pub(super) fn label(word: &str) -> &str {
     if fragment(word).is_some() { "link" } else { word }
 }
 
-/// The fragment of an address, or the argument itself if it is only a fragment; `None` if it is not a link.
+/// Returns the fragment of a URL argument, the argument itself if it is a bare fragment, or `None` if it is not a link.
 pub(super) fn fragment(word: &str) -> Option<String> {
     let is_fragment = word.starts_with("s=") || word.starts_with("scenario=");
     scenario::fragment_of(word).or_else(|| is_fragment.then(|| word.to_owned()))
@@ -128,7 +130,6 @@ pub(crate) fn is_recording(bytes: &[u8]) -> bool {
     recording::is_recording(&String::from_utf8_lossy(&bytes[..bytes.len().min(DOCUMENT_MAX)]))
 }
 
-/// Reads a recording.
 pub(crate) fn recorded(name: &str, bytes: &[u8], lang: Lang) -> Result<Scenario, Failure> {
     recording::read(bytes).map_err(|bad| Failure::Input(format!("{name}: {}", bad.sentence(lang))))
 }

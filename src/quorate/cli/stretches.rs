@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::ops::RangeInclusive;
 
-/// The most values that are tried before borders are sought, unless the range names a number; and the greatest number.
+/// The default and the maximum number of values to sample before searching for the boundaries between outcomes.
 const TRIES: (usize, usize) = (1_000, 100_000);
 
-/// A range as it is printed.
+/// The JSON output for a range of parameter values whose runs have the same outcome.
 #[derive(Serialize)]
 struct Line<'a> {
     from: Value,
@@ -23,12 +23,12 @@ struct Line<'a> {
     say: &'a str,
     more: &'a str,
     examined: bool,
-    /// Whether its runs may have several outcomes, because it was not examined.
+    /// Whether this range of parameter values may contain several outcomes, because the search did not examine it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     mixed: bool,
 }
 
-/// Prints the stretches of the one field that is varied.
+/// Varies the single scenario field named in `vary`, and prints each range of values whose runs have the same outcome.
 pub(super) fn print(
     scenario: &Scenario,
     vary: &[String],
@@ -105,7 +105,7 @@ fn range(text: &str, unit: u64) -> Option<(RangeInclusive<u64>, usize)> {
     Some((value(from)?..=value(to)?, tries)).filter(|(range, _)| !range.is_empty())
 }
 
-/// The values that a document can have, within the run.
+/// Returns the values that `parameter` can have in a scenario file. Times are limited to the run's duration.
 fn valid(parameter: Parameter, scenario: &Scenario) -> RangeInclusive<u64> {
     let fault = parameter.fault_in(scenario);
     let (end, fault) = (scenario.duration.0, fault.as_ref());
@@ -122,7 +122,7 @@ fn valid(parameter: Parameter, scenario: &Scenario) -> RangeInclusive<u64> {
     }
 }
 
-/// A value as documents write it.
+/// Converts a value to the unit used in scenario files, as a JSON number.
 fn number(value: u64, unit: u64) -> Value {
     if value.is_multiple_of(unit) { json!(value / unit) } else { json!(value as f64 / unit as f64) }
 }

@@ -1,4 +1,4 @@
-//! `quorate survive`: what a real cluster survives.
+//! `quorate survive`: reports which failures a real cluster tolerates.
 
 use super::recognise::{Content, misplaced, refuse_named};
 use super::{BROKEN, Failure, complain, input, unless_gone};
@@ -9,7 +9,8 @@ use clap::{Arg, ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-/// The most bytes of a file that are read. A genesis file has the state of a chain beside its validators.
+/// The maximum file size in bytes. It is large because a genesis file contains a chain's state as well as its
+/// validators.
 const FILE_MAX: usize = 64 << 20;
 
 #[derive(Args)]
@@ -54,7 +55,8 @@ fn file_help() -> String {
     )
 }
 
-/// The names after each `--lose` and `--stop`, and whether the stop is clean. Derived arguments would lose their order.
+/// The argument of each `--lose` and `--stop`, and whether it is a clean shutdown. These are parsed manually
+/// because clap's derive macro would lose their relative order.
 struct Steps(Vec<(String, bool)>);
 
 impl Args for Steps {
@@ -94,7 +96,7 @@ impl FromArgMatches for Steps {
     }
 }
 
-/// Prints the answer, and gives the exit code.
+/// Runs the subcommand, prints its result and returns the exit code.
 pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let read = |file: &PathBuf| Ok((input::name(file), text_of(file, lang)?));
     let files = options.files.iter().map(read).collect::<Result<Vec<_>, Failure>>()?;
@@ -148,7 +150,7 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
     Ok(if is_asked && !cluster.is_certain_to_survive(&steps) { BROKEN } else { 0 })
 }
 
-/// The name that each address got, unless all nodes are named after their hosts.
+/// Lists the name assigned to each address, or returns `None` if all nodes are named after their hosts.
 fn addresses(imported: &Imported, lang: Lang) -> Option<String> {
     let pairs: Vec<_> = imported
         .names()
@@ -158,7 +160,8 @@ fn addresses(imported: &Imported, lang: Lang) -> Option<String> {
     (!pairs.is_empty()).then(|| said!(lang, "Addresses: {list}", list = pairs.join(lang.marks().semicolon)))
 }
 
-/// The whole table or its summary, below the cluster's title.
+/// Formats the cluster's title, followed by the table of failures and their outcomes, or only its summary unless
+/// `is_full`.
 fn table(imported: &Imported, is_full: bool, lang: Lang) -> String {
     let (cluster, survey) = (&imported.cluster, imported.cluster.survey());
     let title = if cluster.title.is_empty() { String::new() } else { format!("{}\n", cluster.title) };
@@ -167,7 +170,7 @@ fn table(imported: &Imported, is_full: bool, lang: Lang) -> String {
     title + &if is_full { survey.to_text(lang) } else { survey.summary(cluster.system, &beside, lang) }
 }
 
-/// The text of a file or, if there is none of this name, of a ready-made cluster.
+/// Reads a file. If no such file exists, returns the example cluster with that name.
 fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
     if let Some(ready) = READY.iter().find(|ready| file == Path::new(ready.id) && !file.is_file()) {
         return Ok(ready.document.to_owned());
@@ -195,7 +198,8 @@ fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
     Ok(text)
 }
 
-/// The document after the advice. Without advice it is the same cluster, so that a pipe goes on.
+/// Prints the recommended configuration change and returns the cluster file with that change applied. If there is
+/// none, the cluster is returned unchanged, so that a shell pipeline still works.
 fn advised(cluster: &Cluster, lang: Lang) -> String {
     let survey = cluster.survey();
     let advice = survey.data_advice.as_ref().or(survey.advice.as_ref());
@@ -203,7 +207,7 @@ fn advised(cluster: &Cluster, lang: Lang) -> String {
     advice.map_or(cluster, |advice| &advice.cluster).to_text()
 }
 
-/// The scenario document for a row of the table, or for the steps.
+/// Returns the scenario JSON that simulates a 1-based `row` of the cluster's failure table, or the given failure steps.
 fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Result<String, Failure> {
     let scenario = match (row, steps) {
         (None, [_, ..]) => cluster.run(steps, None),

@@ -122,7 +122,7 @@ pub(crate) struct Arguments {
 }
 
 impl Arguments {
-    /// Carries out the sweep, or merges others, and prints the result.
+    /// Runs the sweep, or merges the output of earlier sweeps, and prints the result.
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
         let Some(name) = &self.scenario else { return self.summarise(None, lang, out) };
         let (scenario, _) = source::scenario(name, lang)?;
@@ -137,7 +137,7 @@ impl Arguments {
             return done;
         }
         match done {
-            // Ctrl-C also ends the reader of a pipe, which must not turn this into a success.
+            // Ctrl-C also kills the reader of a pipe. The broken pipe must not make the command exit successfully.
             Err(Failure::Output(error)) => unless_gone(Err(error))?,
             Err(failure @ Failure::Input(_)) => return Err(failure),
             Ok(_) => unless_gone(out.flush())?,
@@ -149,7 +149,7 @@ impl Arguments {
         Ok(interrupt.pass_on())
     }
 
-    /// Prints the runs of a named scenario, or else those of the files to merge.
+    /// Sweeps the scenario in `swept`, or reads the `--merge` files if it is `None`, and prints the results.
     fn summarise(
         &self,
         swept: Option<(&str, &Scenario, &Interrupt)>,
@@ -220,7 +220,7 @@ impl Arguments {
         Ok(())
     }
 
-    /// Reads the options that replace the document's own sweep.
+    /// Parses the options that override the scenario's own `sweep`.
     fn overrides(&self, scenario: &Scenario, lang: Lang) -> Result<Overrides, Failure> {
         let claim = |option: &str, text: &String| {
             Claim::from_json(text, scenario).map_err(|refusal| Failure::refused(option, &refusal, lang))
@@ -242,7 +242,7 @@ impl Arguments {
         })
     }
 
-    /// Carries out the runs of the shard on all cores, and passes them on in order.
+    /// Simulates the shard's runs on all cores and passes the results to `take` in order.
     fn carry_out(
         &self,
         sweep: &Sweep,
@@ -261,7 +261,7 @@ impl Arguments {
                 thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, move || {
                     while !interrupt.is_caught() {
                         let number = next.fetch_add(1, Ordering::Relaxed);
-                        // Nobody receives any more once something has failed.
+                        // Sending fails after an error, because the receiver has been dropped.
                         if number >= count
                             || sender
                                 .send((number, sweep.run_with_verdict(self.shard.schedule(number))))
@@ -287,21 +287,23 @@ impl Arguments {
     }
 }
 
-/// Says how long a sweep will still take: again and again on a terminal, and elsewhere once if it is long.
+/// Reports a sweep's remaining time. It prints repeatedly on a terminal. Otherwise it prints once, and only for a
+/// long sweep.
 struct Estimate {
     count: u64,
     began: Instant,
     said: Instant,
     is_watched: bool,
-    /// Whether a log is still to get its one line.
+    /// Whether the single progress line for non-terminal output has yet to be printed.
     is_owed: bool,
 }
 
 impl Estimate {
-    /// The shortest time that is worth a line in a log.
+    /// The minimum remaining time for which a progress line is printed to non-terminal output.
     const LONG: Duration = Duration::from_secs(20);
 
-    /// A shard writes nothing to a log, as some schedulers mix that with its output.
+    /// Creates a progress reporter. A shard of a sweep reports progress only to a terminal, because some job
+    /// schedulers merge stderr into stdout.
     fn new(count: u64, is_shard: bool) -> Self {
         let began = Instant::now();
         Self { count, began, said: began, is_watched: io::stderr().is_terminal(), is_owed: !is_shard }
@@ -326,7 +328,8 @@ impl Estimate {
     }
 }
 
-/// Reads the lines of a shard. Returns the number of runs in all shards together.
+/// Parses a file written by `quorate sweep --lines` and appends its runs to `lines`. Returns the total number of
+/// runs in all shards of the sweep.
 fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> {
     let (name, mut all) = (input::name(file), 0);
     for (number, line) in input::lines(&input::whole(file, input::SWEEP_MAX_MB, lang)?) {
@@ -344,7 +347,7 @@ fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> 
     Ok(all)
 }
 
-/// The varied fields, and the cells of a group for them.
+/// Returns the names of the varied fields, and a function that formats a group's values for those fields.
 fn fields(groups: &[Group]) -> (Vec<String>, impl Fn(&Group) -> Vec<String>) {
     let mut fields: Vec<String> = groups.iter().flat_map(|group| group.vary.keys().cloned()).collect();
     fields.sort_unstable();
@@ -356,7 +359,7 @@ fn fields(groups: &[Group]) -> (Vec<String>, impl Fn(&Group) -> Vec<String>) {
     (fields, cells)
 }
 
-/// The rows of the table, and the number of columns for varied fields. `behind` has the runs that leave nodes behind.
+/// Returns the table's rows and the number of columns for varied fields. `behind` contains the runs with lagging nodes.
 fn rows(groups: &[Group], behind: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
     let (mut heads, varied) = fields(groups);
     let count = heads.len();
@@ -388,7 +391,7 @@ fn rows(groups: &[Group], behind: &[Group], means: &[Figure]) -> (Vec<Vec<String
     (rows, count)
 }
 
-/// The rows of the table that compares published figures with ours, and the number of columns with names.
+/// Returns the rows of the table that compares published results with ours, and the number of label columns.
 fn beside(groups: &[Group], published: &[Vec<(Measure, f64)>]) -> (Vec<Vec<String>>, usize) {
     let (mut heads, varied) = fields(groups);
     let names = heads.len() + 1;
@@ -414,13 +417,14 @@ fn beside(groups: &[Group], published: &[Vec<(Measure, f64)>]) -> (Vec<Vec<Strin
     (rows, names)
 }
 
-/// A number with as many decimals as are worth reading.
+/// Formats a number with up to four decimals, or up to one if it is 100 or more.
 fn figure(number: f64) -> String {
     let text = if number < 100.0 { format!("{number:.4}") } else { format!("{number:.1}") };
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// By how much our number is greater: in points if it is a share, and else in per cent.
+/// Formats how much our result exceeds the published one, in percentage points for a fraction and in per cent
+/// otherwise.
 fn difference(measure: Measure, ours: f64, theirs: f64) -> String {
     if measure.is_share() {
         format!("{:+.2} points", (ours - theirs) * 100.0)

@@ -3,7 +3,7 @@
 use super::{Failure, unless_gone};
 use std::io::Write;
 
-/// Prints rows, the first of which has the heads. The first `names` columns are aligned to the left.
+/// Prints a table whose first row is the header. The first `names` columns are left-aligned.
 pub(crate) fn print(rows: &[Vec<String>], names: usize, out: &mut impl Write) -> Result<(), Failure> {
     let columns = rows.first().map_or(0, Vec::len);
     let widths: Vec<usize> = (0..columns)

@@ -1,4 +1,4 @@
-//! `quorate tell`: prints a run as the page tells it.
+//! `quorate tell`: prints the narration that the playground shows for a run.
 
 use super::{Failure, complain, source};
 use crate::ask::Run;
@@ -6,7 +6,7 @@ use crate::model::{Lang, said};
 use crate::tell::{Tale, reading_ms};
 use std::io::Write;
 
-/// Prints a line per stop: the time in the run, the reading time, and the sentence.
+/// Prints one line per narration step, with the simulated time, the reading time and the caption.
 pub(crate) fn tell(name: &str, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let (scenario, _) = source::played(name, lang)?;
     let Run { cluster: run, cut_short } = Run::of(&scenario);

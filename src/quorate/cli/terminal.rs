@@ -1,12 +1,12 @@
-//! Keeps the text of files and arguments from controlling a terminal.
+//! Escapes control characters, so that text from files and arguments cannot control the terminal.
 
 use crate::model;
 use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
-/// A text in which control characters, and those that reverse the direction of a line, are written as `\u001b`. Within
-/// a JSON string, that means the same. Line feeds and tabs stay.
+/// Escapes control characters and bidirectional overrides in the form `\u001b`, which preserves their meaning
+/// inside a JSON string. Line feeds and tabs are not escaped.
 pub(crate) fn escaped(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
         return Cow::Borrowed(text);
@@ -30,10 +30,12 @@ pub fn arguments(command: clap::Command) -> clap::ArgMatches {
     parsed(super::help::arranged(command))
 }
 
-/// Parses the arguments of the process, or exits with `clap`'s message, in which they are escaped.
+/// Parses the process's arguments. On failure, exits with `clap`'s message, with control characters in the
+/// arguments escaped.
 pub(super) fn parsed(command: clap::Command) -> clap::ArgMatches {
     command.clone().try_get_matches().unwrap_or_else(|error| {
-        // A finished message no longer tells its own colours from an argument's, so it is made again.
+        // In a rendered message, clap's colour codes cannot be distinguished from those in an argument, so parse
+        // again with escaped arguments.
         let shown = std::env::args_os().map(|word| escaped(&word.to_string_lossy()).replace('\n', "\\u000a"));
         match command.try_get_matches_from(shown) {
             Err(again) if again.kind() == error.kind() => again.exit(),
@@ -49,7 +51,7 @@ fn is_control(letter: char) -> bool {
     model::is_control(letter) && !matches!(letter, '\n' | '\t')
 }
 
-/// An output for text, which it writes [`escaped`]. Each write must consist of whole characters.
+/// A writer that applies [`escape_controls`] to its text. Each write must consist of whole characters.
 pub(crate) struct Escaping<W>(pub(crate) W);
 
 impl<W: Write> Write for Escaping<W> {

@@ -1,4 +1,4 @@
-//! Parsers for options that take a time. A plain number has the option's own unit.
+//! Parsers for options that take a time. A number without a unit uses the option's default unit.
 
 pub(super) fn ms(text: &str) -> Result<f64, &'static str> {
     crate::scenario::parse_ms(text)

@@ -1,4 +1,4 @@
-//! `quorate verify`: checks the claims and stories of scenarios, and of the runs that pages show.
+//! `quorate verify`: checks the claims and stories of scenarios, including scenarios embedded in pages.
 
 use super::folder::{self, Kind};
 use super::pages::opened::{Wrong, explained, figure, place_in, refused, scenario};
@@ -11,11 +11,11 @@ use crate::scenario::{DOCUMENT_MAX, Scenario, gallery, replay_with};
 use std::io::Write;
 use std::path::Path;
 
-/// The largest page that is read, in MB; no handwritten one is larger.
+/// The maximum size in MB of a documentation page to verify, which is enough for any handwritten page.
 const PAGE_MAX_MB: usize = 16;
 
-/// Checks each argument; without any, the gallery. Prints a line per broken claim, and a line per scenario
-/// without any. After a folder, or if something was not checked, it ends with a summary.
+/// Checks each argument, or the gallery if there are no arguments. Prints one line per failed claim and one per
+/// passing scenario. Ends with a summary if a folder was checked or something was skipped.
 pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let mut verifier = Verifier { lang, out, code: 0, is_gallery: words.is_empty(), tally: Tally::default() };
     if verifier.is_gallery {
@@ -30,13 +30,13 @@ pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Resu
     Ok(verifier.code)
 }
 
-/// What was checked, and what was not.
+/// Counts of the checked files and runs, and the names of the skipped ones.
 #[derive(Default)]
 struct Tally {
     has_folder: bool,
     files: usize,
     runs: usize,
-    /// The number of runs with a broken claim.
+    /// The number of runs with a failed claim.
     broken: usize,
     /// The names of the files and runs that could not be checked.
     unchecked: Vec<String>,
@@ -47,9 +47,8 @@ struct Tally {
 struct Verifier<'a, W> {
     lang: Lang,
     out: &'a mut W,
-    /// The exit code.
     code: u8,
-    /// Whether the whole gallery is checked, whose lessons violate properties on purpose.
+    /// Whether the whole gallery is being checked. Its lessons violate properties on purpose.
     is_gallery: bool,
     tally: Tally,
 }
@@ -65,13 +64,13 @@ impl<W: Write> Verifier<'_, W> {
         self.code = BAD_INPUT;
     }
 
-    /// Refuses a file or a run as a whole.
+    /// Reports an input error and records the whole file or run as unchecked.
     fn give_up(&mut self, name: String, why: &Failure) {
         self.refuse(why);
         self.tally.unchecked.push(name);
     }
 
-    /// Reports what may be right, but cannot be checked from here.
+    /// Reports an input that may be valid but cannot be checked locally.
     fn pass_over(&mut self, name: String, why: &str) -> Result<(), Failure> {
         self.say(&said!(self.lang, "{name}: not checked: {why}", name, why))?;
         self.tally.unchecked.push(name);
@@ -117,7 +116,7 @@ impl<W: Write> Verifier<'_, W> {
         match source::without_warnings(word, self.lang) {
             Ok((scenario, _)) => {
                 if is_file {
-                    // Its one run says little about the code.
+                    // A single run is a poor test of a script.
                     complain(&Content::Script.refusal(word, self.lang));
                 }
                 self.hold(&scenario, None, |_| word.to_owned())?;
@@ -132,7 +131,6 @@ impl<W: Write> Verifier<'_, W> {
         self.say(&said!(self.lang, "warning: {path}: no runs found", path))
     }
 
-    /// Checks a scenario file.
     fn document(&mut self, path: &Path) -> Result<(), Failure> {
         let name = path.display().to_string();
         let text = match input::read(path, DOCUMENT_MAX, self.lang) {
@@ -145,7 +143,7 @@ impl<W: Write> Verifier<'_, W> {
         self.tally.files += 1;
         let read = crate::survive::from_json(&text);
         if read.is_ok() && crate::survive::is_cluster(&text) {
-            // It opens as a run without claims, which always passes.
+            // A cluster file opens as a run without claims, which always passes.
             complain(&Content::Cluster.refusal(&name, self.lang));
         }
         match read {
@@ -167,7 +165,7 @@ impl<W: Write> Verifier<'_, W> {
         }
     }
 
-    /// Checks the pages and documents in a folder.
+    /// Verifies the documentation pages and scenario files in a folder.
     fn folder(&mut self, folder: &Path) -> Result<(), Failure> {
         let found = |tally: &Tally| tally.runs + tally.unchecked.len();
         let before = found(&self.tally);
@@ -185,7 +183,7 @@ impl<W: Write> Verifier<'_, W> {
         if found(&self.tally) == before { self.warn_of_none(folder) } else { Ok(()) }
     }
 
-    /// Checks the runs of a page and counts them; `None` if it cannot be read.
+    /// Checks the runs embedded in a page and returns their number, or `None` if the page cannot be read.
     fn page(&mut self, path: &Path, format: Format) -> Result<Option<usize>, Failure> {
         let (page, runs) = match read(path, format, self.lang) {
             Ok(read) => read,
@@ -255,8 +253,8 @@ impl<W: Write> Verifier<'_, W> {
         self.refuse(&Failure::Input(format!("{}:{line}:{column}: {why}", path.display())));
     }
 
-    /// Checks a scenario, and the figure that shows it. `name` gives its name for a message about a field of its document, or
-    /// about all of it.
+    /// Checks a scenario and the figure that shows it. `name` returns the location to print for a field of the
+    /// scenario, or for the whole scenario if it is passed `None`.
     fn hold(
         &mut self,
         scenario: &Scenario,
@@ -295,7 +293,7 @@ impl<W: Write> Verifier<'_, W> {
         }
         for why in &differences {
             unless_gone(self.out.flush())?;
-            // A warning names its field first.
+            // The first backticked word in a warning is the field name.
             source::print_warning(&name(why.en.split('`').nth(1)), why, lang);
         }
         for warning in warnings.into_iter().filter(|_| !self.is_gallery) {
@@ -312,7 +310,7 @@ fn is_below_mkdocs(page: &Path) -> bool {
     page.ancestors().any(|folder| folder.join("mkdocs.yml").is_file())
 }
 
-/// Reads a page, and finds its runs.
+/// Reads a documentation page, and returns its text and the runs embedded in it.
 fn read(path: &Path, format: Format, lang: Lang) -> Result<(String, Vec<Run>), Failure> {
     let told = |why: String| Failure::Input(format!("{}: {why}", path.display()));
     let page = input::read(path, PAGE_MAX_MB << 20, lang)?;
@@ -325,7 +323,7 @@ fn read(path: &Path, format: Format, lang: Lang) -> Result<(String, Vec<Run>), F
     Ok((page, runs))
 }
 
-/// Line and column of a byte, counted from 1.
+/// Returns the 1-based line and column of a byte offset.
 fn position(page: &str, byte: usize) -> (usize, usize) {
     let before = &page.as_bytes()[..byte.min(page.len())];
     let line = before.rsplit(|byte| *byte == b'\n').next().unwrap_or_default();

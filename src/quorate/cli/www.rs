@@ -1,13 +1,13 @@
-//! The fixed files of the page, for programs that build it around a protocol of their own.
+//! The playground's static files, for programs that build a playground for their own protocol.
 
-/// The page, with instructions for Trunk.
+/// The playground's `index.html`, including its Trunk directives.
 pub const INDEX: &str = include_str!("../../../index.html");
 
 macro_rules! files {
     ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../../www/", $name)))),*] };
 }
 
-/// The name and the text of each file that [`INDEX`] asks for.
+/// The name and contents of each file that [`INDEX`] refers to.
 pub const FILES: &[(&str, &str)] = files! {
     "base.css" "setup.css" "inspector.css" "dialogs.css" "survive.css" "script.css" "narrow.css" "picture.css"
     "timeline.css" "scene.css" "sequence.css" "watch.css" "live.css" "state.css" "present.css" "outcomes.css" "figure.css"

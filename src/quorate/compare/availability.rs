@@ -1,23 +1,24 @@
-//! The facts of a run that are reported beside its [`Figures`](super::Figures), which cannot gain fields.
+//! Availability metrics of a run. They are separate from [`RunMetrics`](super::RunMetrics) because that released
+//! type cannot gain fields.
 
 use crate::verdict::{RequestOutcome, RunSummary};
 use serde::{Deserialize, Serialize};
 
-/// The most outages that are listed.
+/// The maximum number of outages to list.
 const OUTAGES_MAX: usize = 20;
 
 /// How available a cluster was in a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Availability {
-    /// The longest outages, in the order of time.
+    /// The longest outages, in chronological order.
     pub outages: Vec<OutageEntry>,
     /// The number of requests that succeeded before any timeout.
     pub first_try: usize,
-    /// The number of requests of which any attempt timed out.
+    /// The number of requests with at least one attempt that timed out.
     pub timed_out: usize,
 }
 
-/// An outage: its ends in ms, and the id of its main cause.
+/// An outage's start and end in ms, and the ID of its main cause.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct OutageEntry {
     pub from: f64,

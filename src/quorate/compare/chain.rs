@@ -1,5 +1,5 @@
-//! Counts the messages in a row behind an answer: the chain from the request to the answer, in which each
-//! message was sent because the one before it had arrived.
+//! Counts the sequential messages between a request and its reply. In this causal chain, each message was sent
+//! because the previous one arrived.
 //!
 //! The chain is followed backwards through the trace. Waiting for the disk does not count as a message. The
 //! chain ends at a client's request, at a timeout, or at anything that was sent before the request.
@@ -7,13 +7,13 @@
 use crate::model::{NodeId, RequestId, Span, Time};
 use crate::sim::{Cluster, Delay, Detail, Kind, Operation, Trace};
 
-/// The greatest length to which a chain is followed.
+/// The maximum number of messages to follow when tracing a reply back to its request.
 const LENGTH_MAX: u32 = 64;
-/// The number of events before an answer that are searched for the one that caused it.
+/// The number of events before a reply that are searched for its cause.
 const NEAR: u32 = 4_096;
 
-/// The number of messages between nodes in a row that led to an answer; `None` if the operation has none, or
-/// if its cause is not found.
+/// Returns the number of sequential messages between nodes that led to a reply, or `None` if the operation has no
+/// reply or its cause is not found.
 pub(super) fn messages(run: &dyn Cluster, operation: &Operation) -> Option<u32> {
     let trace = run.trace();
     let (returned, node, _) = operation.returned?;
@@ -45,14 +45,14 @@ pub(super) fn messages(run: &dyn Cluster, operation: &Operation) -> Option<u32> 
         if sent < operation.called {
             break;
         }
-        // A message of a node to itself is delivered at once and not counted.
+        // A message from a node to itself is delivered immediately and is not counted.
         count += u32::from(first.kind == Kind::Arrive && first.peer != first.node);
         event = before;
     }
     Some(count)
 }
 
-/// The time that an answer travelled between nodes before it reached its client, in µs.
+/// Returns the time that a reply spent on links between nodes before it reached its client, in µs.
 fn over_links(trace: &Trace, returned: Time, request: RequestId) -> u64 {
     let records = trace.records();
     let until = records.partition_point(|record| record.at() <= returned);
@@ -64,7 +64,8 @@ fn over_links(trace: &Trace, returned: Time, request: RequestId) -> u64 {
     took.unwrap_or(0)
 }
 
-/// The last event up to number `events` in which a node acted; `None` if it is not among the latest [`NEAR`].
+/// Returns the last event up to number `events` in which a node acted, or `None` if there is none within
+/// [`LOOKBACK_EVENTS`].
 fn last_of(trace: &Trace, node: NodeId, events: u32) -> Option<u32> {
     let near = events.saturating_sub(NEAR);
     (near + 1..=events).rev().find(|event| {

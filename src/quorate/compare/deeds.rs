@@ -7,19 +7,19 @@ use crate::verdict::RunSummary;
 /// An outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Deed {
-    /// The client got an answer that is not a refusal.
+    /// The client received a reply other than a rejection.
     Answered,
-    /// The client was refused, was told that the outcome is unknown, or (for a write) that another value was
-    /// decided. Each time that it waited in vain for as long as its patience lasts counts as well.
+    /// The request was rejected, its outcome is unknown, or (for a write) another value was decided. Each client
+    /// timeout also counts.
     Refused,
     /// A read returned an older value than had already been acknowledged. It also counts as answered.
     Stale,
-    /// A write was acknowledged, but no disk has it at the end, or the cluster went on without it. Counted at the
-    /// time of the acknowledgement.
+    /// A write was acknowledged, but it is on no disk at the end of the run, or the cluster continued without it.
+    /// It is counted at the time of the acknowledgement.
     Lost,
 }
 
-/// The outcomes of all requests of a run, in the order of time.
+/// The outcomes of all requests in a run, in chronological order.
 #[derive(Clone, Debug, Default)]
 pub struct Deeds {
     list: Vec<(Time, Deed)>,
@@ -27,16 +27,16 @@ pub struct Deeds {
     pub knows_lost: bool,
 }
 
-/// The number of each outcome in a stretch of time.
+/// The number of requests with each outcome in a time range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bucket {
-    /// Number of [`Deed::Answered`].
+    /// The number of requests that received a reply other than a rejection. See [`RequestOutcome::Answered`].
     pub answered: u32,
-    /// Number of [`Deed::Refused`].
+    /// The number of rejections and client timeouts. See [`RequestOutcome::Refused`].
     pub refused: u32,
-    /// Number of [`Deed::Stale`].
+    /// The number of reads that returned an outdated value. See [`RequestOutcome::Stale`].
     pub stale: u32,
-    /// Number of [`Deed::Lost`].
+    /// The number of acknowledged writes that were lost. See [`RequestOutcome::Lost`].
     pub lost: u32,
 }
 
@@ -52,7 +52,7 @@ impl Bucket {
 }
 
 impl Deeds {
-    /// The outcomes of a run, as far as it is computed.
+    /// Collects the outcomes from the part of a run that has been simulated so far.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Self {
         let summary = RunSummary::of(run);
@@ -68,7 +68,7 @@ impl Deeds {
         Self { list, knows_lost: summary.detects_loss }
     }
 
-    /// The number of each outcome up to and including a time.
+    /// Counts the outcomes up to and including time `at`.
     #[must_use]
     pub fn until(&self, at: Time) -> Bucket {
         let mut out = Bucket::default();
@@ -76,7 +76,7 @@ impl Deeds {
         out
     }
 
-    /// The number of each outcome in consecutive stretches of this length, up to `end`.
+    /// Counts the outcomes in consecutive intervals of the given length, up to `end`.
     #[must_use]
     pub fn buckets(&self, length: Span, end: Time) -> Vec<Bucket> {
         let length = length.0.max(1);

@@ -1,4 +1,4 @@
-//! The total time of a run's outages, and how much of it is luck.
+//! The total duration of a run's outages, and how much it depends on the seed.
 
 use crate::model::sliced::{Sliced, pause};
 use crate::model::{NodeId, Time};
@@ -7,26 +7,27 @@ use crate::sim::{Cluster, Progress};
 use crate::verdict::RunSummary;
 use serde::{Deserialize, Serialize};
 
-/// The number of other seeds that are tried.
+/// The number of additional seeds with which a run is repeated to see how much its downtime varies.
 const SEEDS: u64 = 6;
-/// The work in one slice, in the unit of [`Cluster::advance`].
+/// The amount of simulation work to do before yielding to the caller, in the unit of [`SimulatedRun::advance`].
 const SLICE: u32 = 4_000;
 
-/// The time for which any shard has an outage, in µs.
+/// The total time during which at least one shard has an outage, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Downtime {
-    /// The time with the scenario's own seed, as the timeline shows it.
+    /// The downtime with the scenario's own seed, as shown on the timeline.
     pub own: u64,
-    /// The least and the greatest time with that and a few other seeds. A large run is not repeated.
+    /// The minimum and maximum downtime over the scenario's seed and a few others. A large run is not repeated.
     pub range: (u64, u64),
-    /// Whether faults stop or cut off nodes, but none of them while it leads. Other seeds need not show this luck, because a
-    /// protocol may always elect the same node.
+    /// Whether faults stop or cut off some nodes, but never a current leader. Other seeds may not reveal that this
+    /// is luck, because a protocol may always elect the same node.
     pub spares_leader: bool,
 }
 
 impl Downtime {
-    /// Begins to repeat a finished run with other seeds. A run without faults is not repeated.
+    /// Starts an incremental computation that measures a finished run's downtime and repeats the run with other
+    /// seeds. A run without faults is not repeated.
     pub(crate) fn of(scenario: &Scenario, run: &dyn Cluster) -> Sliced<Self> {
         let (summary, scenario) = (RunSummary::of(run), scenario.clone());
         let is_hit = |node: NodeId, from: Time, until: Time| {

@@ -1,4 +1,4 @@
-//! The figures of a run, measured in the same way for every protocol.
+//! The metrics of a run, measured in the same way for every protocol.
 
 use super::chain;
 use super::deeds::Deeds;
@@ -11,19 +11,19 @@ use serde::{Deserialize, Serialize};
 pub const HEADER_BYTES: u64 = 16;
 /// The estimated size of each field of a message, in bytes.
 pub const WORD_BYTES: u64 = 4;
-/// The most answers for which the chain of messages is followed.
+/// The maximum number of replies to trace back to their requests when counting sequential messages.
 const CHAINS_MAX: usize = 2_000;
 
-/// The figures of a run.
+/// The request counts, message counts and latencies of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figures {
     /// Number of requests from clients.
     pub asked: u32,
-    /// Requests with an answer that is not a refusal.
+    /// Number of requests that received a reply other than a rejection.
     pub answered: u32,
-    /// Refusals, and waits that exhausted a client's patience: see [`super::Deed::Refused`].
+    /// Number of rejections and client timeouts. See [`super::RequestOutcome::Refused`].
     pub refused: u32,
-    /// Requests without an answer at the end of the run.
+    /// Number of requests that have no reply at the end of the run.
     pub open: u32,
     /// Reads that returned an outdated value.
     pub stale: u32,
@@ -31,28 +31,28 @@ pub struct Figures {
     pub lost: Option<u32>,
     /// Number of messages between different nodes.
     pub messages: u32,
-    /// The part of these that never arrived.
+    /// Number of messages between different nodes that never arrived.
     pub dropped: u32,
-    /// Number of requests and answers between clients and nodes, with every repetition.
+    /// Number of requests and replies between clients and nodes, including retries.
     pub with_clients: u32,
-    /// Estimated size of all messages between nodes, in bytes: see [`bytes`], and
+    /// Estimated size of all messages between nodes, in bytes. See [`approx_message_bytes`] and
     /// [`Trace::bulk`](crate::sim::Trace::bulk).
     pub bytes: u64,
-    /// Median number of messages in a row between a write's arrival and its answer; 2 is a round trip.
+    /// Median number of sequential messages between a write's arrival and its reply. One round trip counts as 2.
     pub in_a_row: Option<u32>,
     /// Median latency of successful writes, in µs.
     pub median_us: Option<u64>,
-    /// 95th percentile of the same latency, in µs.
+    /// 95th percentile latency of successful writes, in µs.
     pub p95_us: Option<u64>,
-    /// Total time, in µs, during which some request was waiting that exhausted its client's patience.
+    /// Total time, in µs, during which at least one request that timed out was pending.
     pub unavailable_us: u64,
-    /// The names of the violated properties, in the order in which they broke.
+    /// The names of the violated properties, in order of their first violation.
     pub violations: Vec<String>,
     /// Whether the run stopped before its end because it grew too large.
     pub cut_short: bool,
 }
 
-/// The estimated size of a message in bytes: a header, and a word for each field that the protocol names. Its
+/// Estimates a message's size in bytes, as a header plus one word for each field that the protocol declares. Its
 /// payload is counted by [`Trace::bulk`](crate::sim::Trace::bulk).
 #[must_use]
 pub fn bytes(spec: &Spec, code: u8) -> u64 {
@@ -61,7 +61,7 @@ pub fn bytes(spec: &Spec, code: u8) -> u64 {
 }
 
 impl Figures {
-    /// The figures of a finished run.
+    /// Computes the metrics of a finished run.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Self {
         let (operations, spec) = (run.history().operations(), run.spec());
@@ -107,18 +107,18 @@ impl Figures {
     }
 }
 
-/// A percentile of a sorted list; `None` if the list is empty.
+/// Returns a percentile of a sorted list, or `None` if the list is empty.
 fn at_share(sorted: &[u64], percent: usize) -> Option<u64> {
     let place = (sorted.len() * percent).div_ceil(100).max(1) - 1;
     sorted.get(place).copied()
 }
 
-/// The total time, in µs, covered by waits that exhausted their clients' patience.
+/// Returns the total time, in µs, during which at least one request that timed out was pending.
 fn unavailable(run: &dyn Cluster, operations: &[Operation]) -> u64 {
     let (plan, end) = (run.plan(), run.computed());
     let long = |one: &&Operation| {
         let until = one.returned.map_or(end, |(at, ..)| at);
-        // A client gives up as soon as its patience is exhausted.
+        // A client gives up as soon as its timeout expires.
         let gave_up = one.returned.is_some_and(|(.., outcome)| outcome == Outcome::Unknown);
         let client = plan.clients.get(usize::from(one.command.request.client.0));
         gave_up

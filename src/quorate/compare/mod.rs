@@ -1,10 +1,10 @@
 //! Compares protocols under the same scenario: the same nodes, weights, links, disks, clocks, faults and
 //! clients.
 //!
-//! Problem: articles compare protocols by their descriptions, seldom under the same faults. Idea: a scenario
-//! is converted for each protocol ([`crate::scenario::Scenario::under`]), run to its end, and measured in the
-//! same way ([`Figures`]). Interventions on single messages and timers only make sense in one protocol and
-//! stay with it.
+//! Articles usually compare protocols by their descriptions, and rarely under the same faults. This module converts
+//! a scenario for each protocol ([`crate::scenario::Scenario::under`]), runs it to the end and takes the same
+//! measurements ([`RunMetrics`]). Manual actions on individual messages and timers are protocol-specific, so they
+//! are not carried over.
 //!
 //! | what | where |
 //! |---|---|
@@ -43,7 +43,8 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Progress};
 use crate::verdict::{Outcome, RunSummary};
 
-/// The values of the acknowledged writes that are lost: no disk has them, or the cluster went on without them.
+/// Returns the values of acknowledged writes that were lost, because they are on no disk or the cluster continued
+/// without them.
 #[must_use]
 pub fn lost_values(run: &dyn Cluster) -> Vec<Value> {
     RunSummary::of(run).lost_values()
@@ -51,37 +52,37 @@ pub fn lost_values(run: &dyn Cluster) -> Vec<Value> {
 
 /// A protocol in a comparison.
 pub struct Row {
-    /// The protocol.
+    /// The protocol's entry in the catalogue.
     pub entry: &'static Entry,
-    /// The scenario as converted for it.
+    /// The scenario, converted for this protocol.
     pub scenario: Scenario,
-    /// The figures; `None` until the run is finished.
+    /// The run's metrics, or `None` until the run has finished.
     pub figures: Option<Figures>,
 }
 
 /// A comparison of several protocols under the same conditions. They are run one after the other.
 pub struct Comparison {
     rows: Vec<Row>,
-    /// The outcome and the availability of each finished row.
+    /// The outcome and the availability of each protocol whose run has finished, in the order of `rows`.
     results: Vec<(Outcome, Availability)>,
     run: Option<Box<dyn Cluster>>,
 }
 
 impl Comparison {
-    /// Prepares a comparison. Protocols that the scenario itself sets up keep their settings; the others have
-    /// their usual ones.
+    /// Prepares a comparison. Protocols that the scenario configures keep their settings, and the others use their
+    /// defaults.
     #[must_use]
     pub fn new(scenario: &Scenario, entries: &[&'static Entry]) -> Self {
         let row = |entry: &&'static Entry| Row { entry, scenario: set_up(scenario, entry), figures: None };
         Self { rows: entries.iter().map(row).collect(), results: Vec::new(), run: None }
     }
 
-    /// Continues for about as much work as this number of events takes. Returns whether there is more to do.
+    /// Does roughly the work of simulating `events` events. Returns whether there is more to do.
     pub fn advance(&mut self, events: u32) -> bool {
         self.advance_with(events, &mut |_, _| {})
     }
 
-    /// The same, and passes each run to a function when it is finished.
+    /// Like `advance`, but calls `on_finish` for each run that finishes.
     pub(crate) fn advance_with(
         &mut self,
         events: u32,
@@ -105,7 +106,7 @@ impl Comparison {
         &self.rows
     }
 
-    /// The finished rows: each protocol's id, figures, outcome and availability.
+    /// Returns the ID, metrics, outcome and availability of each protocol whose run has finished.
     pub(crate) fn finished(
         &self,
     ) -> impl Iterator<Item = (&'static str, &Figures, Outcome, &Availability)> + Clone {
@@ -115,7 +116,7 @@ impl Comparison {
         })
     }
 
-    /// The share of all runs that is computed, from 0 to 1.
+    /// Returns the overall progress, from 0 to 1.
     #[must_use]
     pub fn part(&self) -> f64 {
         let done = self.rows.iter().filter(|row| row.figures.is_some()).count() as f64;
@@ -124,8 +125,8 @@ impl Comparison {
     }
 }
 
-/// The scenario for a protocol. If the scenario itself sets up this protocol, first or beside, its settings
-/// are kept.
+/// Converts the scenario for a protocol. If the scenario already uses that protocol, as its main one or in
+/// `beside`, the settings are kept.
 fn set_up(scenario: &Scenario, entry: &'static Entry) -> Scenario {
     if scenario.entry == entry {
         return scenario.alone();

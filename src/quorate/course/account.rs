@@ -1,11 +1,11 @@
-//! What happened in a failed run, in words that need no knowledge of the trace's notation.
+//! Describes a failed run in plain language, without the trace's notation.
 
 use crate::model::{Arg, ClientId, Deed, Inspection, Literals, NodeId, Time, Violation, Witness, said};
 use crate::scenario::{Claim, Scenario, What, Words, words};
 use crate::sim::{Cluster, FaultType};
 use crate::verdict::{Request, RequestOutcome, RunSummary};
 
-/// Sentences, one after the other.
+/// Joins sentences into a paragraph, skipping empty ones.
 pub(super) fn joined(sentences: &[Words]) -> Words {
     Words::each(|lang| {
         let texts: Vec<&str> =
@@ -18,7 +18,7 @@ const fn ms(at: Time) -> u64 {
     at.0 / 1_000
 }
 
-/// What has led to a violation, with the restarts that may matter.
+/// Describes what led to a violation, including any restarts that may be relevant.
 #[doc(hidden)]
 #[must_use]
 pub fn account(scenario: &Scenario, Violation { witness, at, .. }: &Violation) -> Words {
@@ -28,7 +28,7 @@ pub fn account(scenario: &Scenario, Violation { witness, at, .. }: &Violation) -
     })
 }
 
-/// The sentences about the restarts in a span of time.
+/// Returns a sentence for each restart in a time range.
 fn restarts(scenario: &Scenario, from: Time, until: Time) -> impl Iterator<Item = (Time, Words)> {
     scenario.fault_specs().into_iter().filter(|fault| fault.enabled).filter_map(move |fault| {
         let FaultType::Crash { node, .. } = fault.kind else { return None };
@@ -37,8 +37,8 @@ fn restarts(scenario: &Scenario, from: Time, until: Time) -> impl Iterator<Item 
     })
 }
 
-/// The requests of a history that is not linearizable, with the restarts between them. `None` for another witness,
-/// or for one answer alone.
+/// Describes the requests of a non-linearizable history and the restarts between them. Returns `None` for other
+/// kinds of witness, or if only one reply is involved.
 fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
     let deed = |name: &str| if let Some(Arg::Deed(deed)) = witness.arg(name) { Some(deed) } else { None };
     let (last, before): (_, Vec<Deed>) =
@@ -63,17 +63,17 @@ fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
     Some(joined(&sentences))
 }
 
-/// A request and its answer. `is_later`: whether it began after all that was told before it.
+/// Describes a request and its reply. `is_later` is whether the request began after everything described before it.
 fn request(deed: &Deed, is_later: bool) -> Words {
     Words::each(|lang| said!(lang, "{deed}.", deed = deed.told(Literals::NONE, is_later, lang)))
 }
 
-/// Where and when something happened that a claim forbids.
+/// Describes where and when an event occurred that a claim forbids.
 pub(super) fn excess(node: NodeId, at: Time) -> Words {
     words!("This happens on {node} at {ms} ms.", node, ms = ms(at))
 }
 
-/// How far a finished run came towards a claim that it has missed.
+/// Describes how close a finished run came to satisfying a claim that it failed.
 pub(super) fn shortfall(claim: &Claim, run: &dyn Cluster) -> Words {
     if let What::Answered { client, .. } = claim.what {
         answers(claim, client, run)
@@ -84,7 +84,7 @@ pub(super) fn shortfall(claim: &Claim, run: &dyn Cluster) -> Words {
     }
 }
 
-/// The number of answers in a claim's window, and a request that got none.
+/// Describes how many replies arrived in a claim's time window, and one request that got no reply.
 fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words {
     let by = claim.by.unwrap_or(run.end());
     let summary = RunSummary::observed(run);
@@ -111,7 +111,7 @@ fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words 
     joined(&[count, open.unwrap_or_default()])
 }
 
-/// Who leads at the end of a run.
+/// Describes each node's role at the end of a run.
 pub(super) fn roles(run: &dyn Cluster) -> Words {
     states(run, |node, seen| match run.spec().roles.get(usize::from(seen.role)) {
         _ if seen.leads => words!("{node} is the leader of term {term}", node, term = seen.epoch),
@@ -137,7 +137,7 @@ fn decision(node: NodeId, seen: &Inspection<'_>) -> Words {
     }
 }
 
-/// One sentence with a clause for each node, about the end of a run.
+/// Describes the state of the nodes at the end of a run, in one sentence with a clause for each node.
 fn states(run: &dyn Cluster, clause: impl Fn(NodeId, &Inspection<'_>) -> Words) -> Words {
     let clause = |node| {
         run.inspect_last(node).map_or_else(|| words!("{node} is down", node), |seen| clause(node, &seen))

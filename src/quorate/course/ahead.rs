@@ -1,7 +1,7 @@
 //! Runs schedules on other threads, so that a test can skip those that pass.
 //!
-//! The test takes its schedules in order, and these threads start from the end. They report only schedules that pass, so
-//! the test's result does not depend on them.
+//! The test runs its schedules in order, while these threads work backwards from the last one. They report only
+//! schedules that pass, so the test's result does not depend on them.
 
 use super::Test;
 use crate::scenario::Scenario;
@@ -9,7 +9,7 @@ use crate::script::sandbox::THREAD_STACK_BYTES;
 use std::sync::{Arc, OnceLock};
 use std::thread;
 
-/// The most additional threads. Each has its own memory limit for scripts.
+/// The maximum number of extra threads. Each has its own memory limit for scripts.
 const THREADS_MAX: usize = 3;
 
 /// Like [`Test::new`], but uses up to this many cores. The threads stop when the test fails or is dropped.
@@ -19,7 +19,7 @@ pub(crate) fn parallel_test(scenario: &Scenario, cores: usize) -> Test {
     test.passed_ahead = (0..total).map(|_| OnceLock::new()).collect();
     for first in 0..threads {
         let (scenario, passed) = (scenario.clone(), Arc::downgrade(&test.passed_ahead));
-        // If a thread cannot be started, the test runs its schedules.
+        // If a thread cannot be started, the test runs that thread's schedules itself.
         _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(move || {
             let mut own = Test::new(&scenario);
             (0..total).rev().skip(first).step_by(threads).try_for_each(|index| {

@@ -1,8 +1,8 @@
-//! A course in five exercises, whose solutions are [scripts](crate::script), and the test of a script.
+//! A course of five programming exercises, and the tests for their solutions, which are [scripts](crate::script).
 //!
-//! A [`Test`] runs the scenarios of an exercise (`suites/`), searches directed and then random schedules for a violation, and
-//! shrinks the shortest one that it finds. It sees only what nodes show and what clients are told, so a solution may
-//! have any messages and timers.
+//! A [`Test`] runs an exercise's scenarios (`suites/`), searches directed and then random schedules for a
+//! violation, and shrinks the shortest counterexample that it finds. It observes only the state that nodes expose
+//! and the replies to clients, so a solution may use any messages and timers.
 //!
 //! ```
 //! use quorate::{course::{EXERCISES, Test}, model::Lang};
@@ -34,7 +34,7 @@ use crate::model::Lang;
 use crate::scenario::exercises::named_in;
 use crate::scenario::{Refusal, Scenario, exercises};
 
-/// The scenario for a file of code: that of its exercise, if it names one.
+/// Returns a scenario that runs a script. If the script names an exercise, that exercise's scenario is used.
 ///
 /// # Errors
 /// If the source is too long.
@@ -45,13 +45,13 @@ pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
     }
 }
 
-/// A small script that works, as the start of one's own protocol.
+/// Returns a scenario with a small working script, as a starting point for a new protocol.
 #[must_use]
 pub fn example(lang: Lang) -> Scenario {
     exercises::EXAMPLE.skeleton(lang)
 }
 
-/// Runs the whole test of a stranger's script; `None` if it stalls.
+/// Runs the full test of an untrusted script. Returns `None` if the script hangs.
 pub(crate) fn whole_test(scenario: &Scenario) -> Option<TestReport> {
     let scenario = scenario.clone();
     crate::script::sandbox::isolated(move || {

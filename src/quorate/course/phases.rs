@@ -1,4 +1,4 @@
-//! Schedules that react to the nodes, because no fixed times fit every design.
+//! Fault schedules that react to the nodes' behaviour, because fixed times cannot suit every implementation.
 //!
 //! A schedule is a list of phases. A phase can end at an event, such as an election, and name the node on which the event
 //! happened. The scenario is then extended by the next phases and run again from the start. The result is an ordinary
@@ -11,21 +11,22 @@ use serde_json::{Map, Value, json};
 
 pub(super) type Fields = Map<String, Value>;
 
-/// Names for the first three nodes. Texts put them in braces.
+/// Aliases for the first three nodes. In text, an alias is written in braces.
 const ALIASES: [&str; 3] = ["A", "B", "C"];
 
-/// A part of a schedule. Times are in ms from its start, and its faults last as long as it does.
+/// One phase of a schedule. Times are in ms from the start of the phase, and faults last until it ends.
 #[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Phase {
     duration: u64,
     /// The event that ends the phase early.
     until: Option<Event>,
-    /// The alias that the node of this event has from then on.
+    /// The alias (`A`, `B` or `C`) by which later phases refer to the node whose event ends this phase.
     alias: Option<String>,
     faults: Vec<Value>,
     by_hand: Vec<Value>,
-    /// Clients are added only once the phase has ended, which saves a costly run. They must not affect its end.
+    /// The phase's clients. They are added only after the phase has ended, which saves a costly run, so they must
+    /// not affect when it ends.
     clients: Vec<Value>,
     claims: Vec<Value>,
 }
@@ -63,7 +64,8 @@ impl Event {
     }
 }
 
-/// Whether the sender of the message that arrives in a record leads in the highest term, and has now reached all nodes.
+/// Returns whether the message arriving in the given record comes from the leader of the highest term, and that
+/// leader has now reached all nodes.
 fn is_settled(run: &dyn Cluster, place: usize) -> bool {
     let (trace, records) = (run.trace(), &run.trace().records()[..=place]);
     let (leader, mut highest, mut elected) = (records[place].peer, 0, None);
@@ -83,16 +85,16 @@ fn is_settled(run: &dyn Cluster, place: usize) -> bool {
     arrivals.map(|it| it.node).chain([leader]).collect::<NodeSet>().len() == run.rule().nodes()
 }
 
-/// A schedule, as far as it is known.
+/// A fault schedule that is built phase by phase, because each phase may end at an event in the run.
 #[derive(Clone)]
 pub(super) struct Phases {
-    /// The document with the phases that have ended.
+    /// The scenario document, containing the phases that have ended.
     known: Fields,
-    /// The other phases. The first one waits for its event.
+    /// The phases of the fault schedule that have not ended. The first is waiting for the event that ends it.
     pending: Vec<Phase>,
-    /// The start of that phase, in ms.
+    /// The start time of the first pending phase.
     start: u64,
-    /// The node of each alias.
+    /// The nodes that the aliases `A`, `B` and `C` currently refer to.
     nodes: [NodeId; 3],
 }
 
@@ -112,7 +114,7 @@ impl Phases {
         self.pending.iter().any(|phase| !phase.claims.is_empty())
     }
 
-    /// The document up to the latest end of the waiting phase.
+    /// Returns the scenario document, extended to the latest time at which the waiting phase can end.
     pub fn document(&self) -> Fields {
         let mut all = self.clone();
         if let Some(phase) = self.pending.first() {
@@ -122,14 +124,14 @@ impl Phases {
         all.known
     }
 
-    /// Finds the awaited event, starting at the record with the index `from`.
+    /// Returns the first trace record, from index `from` onwards, of the event that ends the current phase.
     pub fn event(&self, run: &dyn Cluster, from: usize) -> Option<Record> {
         let (event, records) = (self.pending.first()?.until?, run.trace().records());
         let is_it = |place: &usize| records[*place].at() >= Time::ms(self.start) && event.is_at(*place, run);
         (from..records.len()).find(is_it).map(|place| records[place])
     }
 
-    /// Ends the waiting phase within a ms of its event, or else after its full duration.
+    /// Ends the waiting phase within 1 ms of its event, or after its full duration if `event` is `None`.
     pub fn end(&mut self, event: Option<Record>) {
         let phase = self.pending.remove(0);
         let duration = event.map_or(phase.duration, |event| event.at().0 / 1_000 + 1 - self.start);

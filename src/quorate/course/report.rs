@@ -1,4 +1,4 @@
-//! The progress and the result of a test.
+//! The progress and the result of testing a student's script.
 
 use super::account;
 use super::trial::SLICE;
@@ -13,29 +13,29 @@ use crate::search::end_at;
 use crate::sim::Progress;
 use serde::{Deserialize, Serialize};
 
-/// The progress and the result of a test. A finished test has passed if it has no failure.
+/// The progress and the result of testing a student's script. A finished test has passed if it has no failure.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TestReport {
-    /// The scenarios in their order, and then the search.
+    /// One check per test scenario, in order, followed by one for the search through fault schedules.
     pub checks: Vec<Check>,
-    /// The number of schedules that the search has tried.
+    /// The number of fault schedules that have been run against the script so far.
     pub tried: u32,
-    /// The number that it tries if nothing fails.
+    /// The number of fault schedules that the test runs if none of them fails.
     pub total: u32,
-    /// Whether a failure is being made smaller.
+    /// Whether a failing run is being minimised.
     pub is_shrinking: bool,
-    /// The smallest failure, once the test is finished.
+    /// The minimised run in which the script fails. It is `None` if the test has passed or is unfinished.
     pub failure: Option<Failure>,
 }
 
-/// A part of a test.
+/// One requirement that a test checks, and its result.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Check {
     /// The requirement, in one line.
     pub name: Words,
-    /// The result; `None` while there is none, and if the test has ended without one.
+    /// Whether the check passed, or `None` if it is pending or the test ended without deciding it.
     pub passed: Option<bool>,
 }
 
@@ -43,18 +43,18 @@ pub struct Check {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Failure {
-    /// What goes wrong.
+    /// A description of the failure.
     pub sentence: Words,
     /// The scenario as a JSON document, with the script.
     pub document: String,
-    /// The violated property, by its name in claims; `None` if another requirement is not met.
+    /// The name of the violated property, as used in claims, or `None` if a different requirement failed.
     pub property: Option<String>,
-    /// The time at which it goes wrong, in µs.
+    /// The time of the failure, in µs.
     pub at_us: u64,
-    /// Whether only a clock has stopped the script, so that it has neither passed nor failed.
+    /// Whether the script was only stopped by a wall-clock limit, so that it neither passed nor failed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_undecided: bool,
-    /// The line of the script, from 1, at which the wrong step takes effect, if it is known.
+    /// The 1-based line of the script at which the incorrect step takes effect, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub line: Option<u32>,
 }
@@ -63,7 +63,7 @@ impl Failure {
     pub(super) fn of_violation(scenario: &Scenario, violation: &Violation) -> Self {
         let Violation { property, at, witness, .. } = violation;
         let sentence = account::account(scenario, violation);
-        // The first picture shows only the first sentence.
+        // The initial diagram shows only the first sentence.
         let lead = witness
             .arg("answer")
             .map(|_| words!("A client receives an incorrect reply."))
@@ -82,7 +82,7 @@ impl Failure {
         }
     }
 
-    /// The failure of the requirement in a scenario's title. The run keeps its claims.
+    /// Creates a failure for the requirement stated in the scenario's title. The saved scenario keeps its claims.
     pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
         let mut told = told(scenario, &failed(&scenario.title), &sentence, at);
         told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
@@ -102,7 +102,7 @@ impl Failure {
         }
     }
 
-    /// Starts the sentence with the step that went wrong, if one is found. This runs the scenario again.
+    /// Reruns the scenario to find the step that went wrong, and prepends a description of that step to `sentence`.
     pub(super) fn diagnose(&mut self) -> Option<()> {
         let mut scenario =
             from_json(&self.document).ok().filter(|_| self.line.is_none() && !self.is_undecided)?;
@@ -139,7 +139,8 @@ fn failed(name: &Words) -> Words {
     words!("Test failed: “{name}”", name = *name)
 }
 
-/// Whether a scenario is the document of a [`Failure`]. Its title says so, also in a file or a link.
+/// Returns whether a scenario is the document of a [`Failure`]. This is detected from the title, so it also works
+/// for a scenario loaded from a file or a link.
 #[doc(hidden)]
 #[must_use]
 pub fn is_failure(scenario: &Scenario) -> bool {
@@ -148,12 +149,13 @@ pub fn is_failure(scenario: &Scenario) -> bool {
         && scenario.title.en.starts_with(failed(&Words::default()).en.trim_end_matches('”'))
 }
 
-/// A failed run with a title and a text. It gets no story: the narrator's sentences stay true when the code is changed.
+/// Returns a copy of a failed run's scenario with a title and a description. No story is added, because only the
+/// generated narration stays accurate when the student changes the code.
 fn told(scenario: &Scenario, title: &Words, sentence: &Words, at: Time) -> Scenario {
     let title = short(title, TITLE_MAX);
     let mut told = Scenario { title, text: short(sentence, TEXT_MAX), start: Time(0), ..scenario.unsaid() };
     end_at(&mut told, at);
-    // The last picture shows the failure, and not what the nodes make of it.
+    // End the run here, so that the last frame shows the failure rather than the nodes' reaction to it.
     told.duration = told.duration.min(Span(at.0 / 1_000 * 1_000 + 1_000).max(DURATION_LEAST));
     told
 }

@@ -1,4 +1,4 @@
-//! The scenarios with which a script is tested.
+//! Test suites, which define the scenarios used to test a script.
 
 use super::phases::{Fields, Phase, Phases};
 use super::{EXERCISES, named_in};
@@ -9,7 +9,7 @@ use crate::sim::{FaultSpec, FaultType, Intervention};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// The suite of each exercise.
+/// The ID of each exercise and the JSON of its test suite.
 const SUITES: [(&str, &str); 5] = [
     ("register", include_str!("suites/register.json")),
     ("weighted-vote", include_str!("suites/weighted-vote.json")),
@@ -17,18 +17,20 @@ const SUITES: [(&str, &str); 5] = [
     ("log", include_str!("suites/log.json")),
     ("reads", include_str!("suites/reads.json")),
 ];
-/// The number of schedules for a script that belongs to no exercise.
+/// The number of random fault schedules with which to test a script that belongs to no exercise.
 const SCHEDULES_FREE: u32 = 300;
-/// The most timers of a node that one timeout of a suite runs out.
+/// The maximum number of a node's timers that one `timeout` action in a suite fires.
 const TIMERS_MAX: usize = 24;
-/// How far a clock jumps before a timeout, in ms: beyond any deadline that an exercise allows.
+/// How far a node's clock jumps ahead before a test fires its timer manually. This exceeds any deadline that an
+/// exercise allows.
 const JUMP_MS: i32 = 2_000;
 
-/// A suite as its file has it.
+/// The JSON format of a test suite.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
-    /// The exercise whose directed schedules and inherited checks apply too, as its solution is given code in this one.
+    /// The ID of an earlier exercise whose solution is part of this exercise's starter code. Its handwritten fault
+    /// schedules and inherited checks also apply.
     builds_on: Option<String>,
     checks: Vec<Schedule>,
     #[serde(default)]
@@ -37,7 +39,7 @@ struct Written {
     schedules: u32,
 }
 
-/// A check or a directed schedule as its file has it.
+/// The JSON format of one test case in a suite, which is either a named check or a handwritten fault schedule.
 #[derive(Clone, Default, Deserialize)]
 #[serde(default)]
 struct Schedule {
@@ -46,9 +48,9 @@ struct Schedule {
     forces_timeouts: bool,
     ends_with: Option<Ending>,
     phases: Vec<Phase>,
-    /// The schedule is run once with each of these numbers as its clients' `limit`.
+    /// The numbers of client writes to let pile up. The test case is run once with each number as its clients' `limit`.
     backlogs: Vec<u32>,
-    /// A document without a script, in which a `timeout` names no timer.
+    /// A scenario document without a script. Its `timeout` actions do not name a timer.
     #[serde(flatten)]
     fields: Fields,
 }
@@ -57,7 +59,7 @@ struct Schedule {
 #[derive(Clone, Copy, PartialEq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Ending {
-    /// Exactly one node leads. The claims only approximate this, for the document of a failure.
+    /// Exactly one node is the leader. The claims, which are saved in a failing scenario, only approximate this.
     OneLeader,
     /// Every node has committed all entries that were committed by the last reply, including any no-op entries.
     AllCommitted,
@@ -78,25 +80,26 @@ impl Written {
 #[derive(Default)]
 pub(super) struct Suite {
     pub checks: Vec<Requirement>,
-    /// The first schedules of the search: interleavings that random ones rarely meet.
+    /// Handwritten schedules, which the search tries first. They cover interleavings that random schedules rarely hit.
     pub directed: Vec<Requirement>,
-    /// The scenarios around which the search draws its other schedules, in turn.
+    /// The base scenarios from which the search generates random schedules, in rotation.
     pub around: Vec<Scenario>,
-    /// The number of schedules that are drawn.
+    /// The number of random schedules to generate.
     pub schedules: u32,
     pub is_exercise: bool,
-    /// Whether the script may ignore a timer that fires early, so that schedules are also run [`with_jumps`].
+    /// Whether the script may ignore a timer that fires early. If so, schedules are also run [`with_clock_jumps`].
     pub reads_clock: bool,
 }
 
-/// A scenario whose claims must hold. Its title says what it requires, and its text what is wrong if a claim is false.
+/// A scenario whose claims must hold. Its title states the requirement, and its text explains what is wrong if a
+/// claim fails.
 #[derive(Clone)]
 pub(super) struct Requirement {
     pub scenario: Scenario,
     pub ends_with: Option<Ending>,
-    /// The schedule of which the scenario is the known part.
+    /// The phased schedule from which `scenario` is built, one phase at a time.
     pub phases: Option<Phases>,
-    /// The number of writes that pile up.
+    /// The number of client writes that pile up in this test case, which overrides each client's request limit.
     pub backlog: Option<u32>,
     has_jumps: bool,
 }
@@ -108,7 +111,7 @@ impl From<Scenario> for Requirement {
 }
 
 impl Requirement {
-    /// Updates the scenario from the phases. It keeps its title and seed.
+    /// Regenerates the test scenario from the current state of its phased fault schedule, keeping the title and seed.
     pub fn rebuild(&mut self) {
         let Some(phases) = &self.phases else { return };
         let mut next = read(phases.document(), &self.scenario).expect("a suite has valid phases");
@@ -119,7 +122,7 @@ impl Requirement {
 }
 
 impl Suite {
-    /// The suite for a scenario's script, or the reason why it has none.
+    /// Returns the test suite for a scenario's script, or an error that explains why there is none.
     pub fn of(scenario: &Scenario) -> Result<Self, Words> {
         let source = scenario.script().unwrap_or_default();
         let Some(name) = named_in(source) else { return Ok(Self::free(scenario)) };
@@ -160,10 +163,11 @@ impl Suite {
         Ok(suite)
     }
 
-    /// The scenario itself, and a search around it.
+    /// Returns the suite for a script that names no exercise. It checks the scenario itself and random schedules
+    /// based on it.
     fn free(scenario: &Scenario) -> Self {
         let mut own = Scenario { title: words!("The current scenario passes"), ..scenario.alone().untold() };
-        // An earlier failure claims its violation, which mended code does not have.
+        // A scenario saved from an earlier failure claims a violation, which fixed code no longer causes.
         own.claims.retain(|claim| !matches!(claim.what, What::Violated(_)));
         Self {
             checks: vec![own.clone().into()],
@@ -174,15 +178,15 @@ impl Suite {
     }
 }
 
-/// Reads a document of a suite, with the script of another scenario.
+/// Parses a scenario document from a suite and gives it the script of `tested`.
 fn read(mut fields: Fields, tested: &Scenario) -> Result<Scenario, Words> {
     name_timers(&mut fields, tested.spec());
     scripted(fields, tested.script().unwrap_or_default())
         .map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))
 }
 
-/// Replaces each `timeout` by one for every timer of the script. Only those that are running have an effect, so a follower
-/// stands and a leader sends its heartbeat, whatever their timers are called.
+/// Expands each `timeout` action into one action per timer of the script. Only running timers fire, so a follower
+/// starts an election and a leader sends a heartbeat, whatever their timers are called.
 fn name_timers(fields: &mut Fields, spec: &Spec) {
     let Some(Value::Array(hands)) = fields.get_mut("by_hand") else { return };
     let single = std::mem::take(hands);
@@ -199,7 +203,7 @@ fn name_timers(fields: &mut Fields, spec: &Spec) {
     }
 }
 
-/// Whether the word `now` stands in the code, outside a comment at the end of a line.
+/// Returns whether the word `now` appears in the code outside line comments.
 fn reads_clock(source: &str) -> bool {
     let code = source.lines().map(|line| line.split("//").next().unwrap_or_default());
     code.flat_map(|line| line.split(|c: char| !c.is_alphanumeric())).any(|word| word == "now")

@@ -1,4 +1,4 @@
-//! One run of a test, and its verdict.
+//! Runs a student's script in one test scenario and decides whether it passes.
 
 use super::suite::{Ending, Requirement};
 use super::{Failure, account, wrong_refusal, wrong_reply};
@@ -7,29 +7,30 @@ use crate::scenario::{Census, Kept, What, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Kind, Progress};
 
-/// The work of a slice, in the unit of [`Cluster::advance`].
+/// The amount of simulation work to do before yielding to the caller, in the unit of [`Cluster::advance`].
 pub(super) const SLICE: u32 = 1_024;
-/// The most events in a run of an exercise.
+/// The maximum number of events in one run of an exercise.
 const EVENTS_MAX: u32 = 20_000;
-/// The largest backlog that a solution must handle within the limits on size and work.
+/// The number of piled-up client writes that a student's solution must handle without exceeding the resource limits.
 const BACKLOG_REQUIRED: u32 = 36;
-/// The most bytes that nodes send in a run with a larger backlog.
+/// The maximum number of bytes that nodes may send in a run whose backlog exceeds `BACKLOG_REQUIRED`.
 const BACKLOG_BYTES_MAX: u64 = 32 << 20;
-/// The most steps of a script in a whole test.
+/// The maximum number of interpreter steps that a script may execute over all runs of a test.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000;
 
 pub(super) enum Verdict {
     Passed,
     Violated(Box<Found>),
-    /// No property is violated, but something else is not as required.
+    /// No property is violated, but another requirement is not met.
     Unmet(Failure),
-    /// A deadline of an exercise is missed, which may not happen with another seed.
+    /// An exercise's deadline was missed. The run might pass with another seed.
     Late(Failure),
     /// The run has too many events. That is often a symptom of a mistake that another run shows better.
     Flooded(Failure),
     /// The run was stopped before it could pass or fail.
     Abandoned,
-    /// A node has stopped. The test ends, as each further run could take as long as the limits allow.
+    /// A node's script was stopped. This ends the test, because each further run could take as long as the limits
+    /// allow.
     Fatal(Failure),
 }
 
@@ -48,17 +49,17 @@ impl Trial {
         self.run.trace().events()
     }
 
-    /// The simulated time so far, in ms.
+    /// Returns the simulated time so far.
     pub fn ms(&self) -> u64 {
         self.run.computed().0 / 1_000
     }
 
-    /// The total size of the messages so far, in bytes.
+    /// Returns the total size of the messages sent so far.
     pub fn bytes(&self) -> u64 {
         self.run.trace().bulk()
     }
 
-    /// Computes a slice of the run. Returns the verdict once there is one.
+    /// Simulates the next part of the test run. Returns the verdict, or `None` if more work is needed.
     pub fn advance(&mut self) -> Option<Verdict> {
         let seen = self.run.trace().records().len();
         let progress = self.run.advance(SLICE);
@@ -95,13 +96,14 @@ impl Trial {
         is_flooded.then(|| Verdict::Flooded(self.flood()))
     }
 
-    /// Computes the whole run, and returns its violation.
+    /// Simulates the whole run and returns its violation, if any.
     pub fn violation(mut self) -> Option<Box<Found>> {
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
         if let Verdict::Violated(found) = verdict { Some(found) } else { None }
     }
 
-    /// Computes the whole run, and returns the number of steps that the script took if it passes.
+    /// Simulates the whole test run. Returns the number of interpreter steps that the script executed, or `None` if
+    /// the run does not pass.
     #[cfg(feature = "cli")]
     pub fn steps_to_pass(mut self) -> Option<u64> {
         let before = crate::script::sandbox::steps();
@@ -109,7 +111,7 @@ impl Trial {
         matches!(verdict, Verdict::Passed).then(|| crate::script::sandbox::steps() - before)
     }
 
-    /// The verdict on a finished run without a violation.
+    /// Returns the verdict for a run that finished without a violation.
     fn judge(&mut self) -> Verdict {
         match self.required.ends_with {
             Some(Ending::OneLeader) => {
@@ -143,7 +145,7 @@ impl Trial {
         }
     }
 
-    /// The verdict on nodes that have used up the steps of a whole test in this run.
+    /// Returns the verdict for a script that used up the whole test's step budget during this run.
     pub fn exhausted(&self) -> Verdict {
         let why = words!(
             "The test was stopped after {millions} million steps because the code does too much work. Look \
@@ -184,14 +186,15 @@ impl Trial {
 
     fn refusal(&self) -> Option<Verdict> {
         let (why, at) = wrong_refusal(&self.required.scenario, &*self.run).filter(|_| self.is_exercise)?;
-        // The failure ends here, and must still say that answers are required.
+        // The failing scenario is truncated here, but must still claim that replies are required.
         let mut scenario = self.required.scenario.clone();
         let claim = scenario.claims.iter_mut().find(|claim| matches!(claim.what, What::Answered { .. }))?;
         claim.from = claim.from.min(at);
         Some(Verdict::Unmet(Failure::of_check(&scenario, why, at)))
     }
 
-    /// The first claim that is false. Its failure ends when that is certain.
+    /// Returns the verdict for the first claim that fails. The failing scenario ends as soon as the claim is
+    /// certain to be false.
     fn false_claim(&self) -> Option<Verdict> {
         let (run, claims) = (&*self.run, &self.required.scenario.claims);
         let census = Census::of(claims, run);
@@ -210,7 +213,7 @@ impl Trial {
         let seen = exceeded
             .map_or_else(|| account::shortfall(claim, run), |record| account::excess(record.node, at));
         let failure = failure(account::joined(&[self.required.scenario.text.clone(), seen]));
-        // What must never happen is wrong with any seed.
+        // A forbidden event is a failure regardless of the seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);
         Some(if is_deadline { Verdict::Late(failure) } else { Verdict::Unmet(failure) })
     }

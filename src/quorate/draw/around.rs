@@ -1,4 +1,4 @@
-//! Everything around the bars of the lanes: names, times, faults, and marks for violated properties.
+//! Draws the timeline's lane names, time axis, faults and violation markers.
 
 use super::shape::{Shape, round};
 use crate::model::NodeId;
@@ -8,7 +8,7 @@ use crate::view::{Lanes, Pane, WindowMark};
 /// The height of the time axis above the lanes, in pixels.
 pub const AXIS: f64 = 20.0;
 
-/// The times on the axis above the lanes.
+/// Draws the time labels on the axis above the lanes.
 #[must_use]
 pub fn ticks(lanes: &Lanes) -> Vec<Shape> {
     let tick = |tick: crate::view::Tick| {
@@ -20,13 +20,13 @@ pub fn ticks(lanes: &Lanes) -> Vec<Shape> {
     lanes.ticks().into_iter().map(tick).collect()
 }
 
-/// The path of a flag above the lanes, where a property is violated.
+/// Returns the SVG path of the flag that marks a property violation above the lanes.
 #[must_use]
 pub fn flag(x: f64) -> String {
     format!("M{0} 20V2h11l-3 4 3 4H{0}", round(x))
 }
 
-/// The path of a stop sign above the lanes, where a property did not come true in time.
+/// Returns the SVG path of the stop sign that marks a missed deadline above the lanes.
 #[must_use]
 pub fn sign(x: f64) -> String {
     format!("M{} 20v-7h-2l-3-3v-5l3-3h5l3 3v5l-3 3h-2v7zM{} 6.6v1.8h5v-1.8z", round(x - 0.5), round(x - 2.5))
@@ -42,13 +42,13 @@ pub fn name_size(lanes: &Lanes) -> f64 {
     size * lanes.scale
 }
 
-/// The name of a lane, with the weight of its node if there is room.
+/// Draws a lane's name, and its node's weight if there is room.
 #[must_use]
 pub fn name(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
     named(lanes, id, &id.to_string(), weight)
 }
 
-/// Like [`name`], for a node with a name of its own. A long one takes the place of the weight.
+/// Like [`lane_label`], for a node with a custom name. The weight is omitted if the name is long.
 #[must_use]
 pub fn named(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
     let (size, y) = (name_size(lanes), lanes.y(id) + 4.5);
@@ -64,14 +64,14 @@ pub fn named(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
     std::iter::once(Shape::words("lane-name", (x, y), name)).chain(weight).collect()
 }
 
-/// A vertical line through the lanes, where a property is violated or did not come true in time.
+/// Draws a vertical line through the lanes to mark a property violation, or a missed deadline if `stuck` is set.
 #[must_use]
 pub fn broken(lanes: &Lanes, x: f64, stuck: bool) -> Shape {
     let way = format!("M{} 0V{}", round(x), round(lanes.height()));
     Shape::path(if stuck { "pic-break stuck" } else { "pic-break" }, way)
 }
 
-/// The patterns that fill the windows of crashes and pauses.
+/// Returns the hatch patterns that fill the boxes of crashes and pauses.
 #[must_use]
 pub fn hatches() -> Vec<Shape> {
     let hatch = |id: &str, line: &str| {
@@ -90,7 +90,7 @@ pub fn hatches() -> Vec<Shape> {
     vec![hatch("pic-hatch", "hatch-line"), hatch("pic-hatch-pause", "hatch-line pause")]
 }
 
-/// A box of a fault's window.
+/// Draws one box of a fault on the timeline.
 #[must_use]
 pub fn pane(mark: &WindowMark, pane: &Pane) -> Shape {
     let Pane { x, y, width, height } = *pane;
@@ -103,7 +103,7 @@ pub fn pane(mark: &WindowMark, pane: &Pane) -> Shape {
     ])
 }
 
-/// The label in a box of a fault's window: the first of `texts` that fits.
+/// Draws the label in a fault's box, using the first of `texts` that fits.
 #[must_use]
 pub fn pane_label<'a>(pane: &Pane, scale: f64, mut texts: impl Iterator<Item = &'a str>) -> Shape {
     let fits = texts.find(|text| label_room(text, scale) <= pane.width);
@@ -114,7 +114,7 @@ pub fn pane_label<'a>(pane: &Pane, scale: f64, mut texts: impl Iterator<Item = &
     )
 }
 
-/// The width of a pane that has room for a label.
+/// Returns the width that a fault's box needs for this label to fit.
 #[doc(hidden)]
 #[must_use]
 pub fn label_room(text: &str, scale: f64) -> f64 {

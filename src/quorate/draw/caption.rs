@@ -11,16 +11,16 @@ const REGULAR: f64 = 0.88;
 const CLOSING: &str = "，。、；：？！）》」”’…,.;:?!)%";
 const OPENING: &str = "（《「“‘(";
 
-/// Centred paragraphs, one below the other.
+/// Lays out centred paragraphs, one below the other.
 pub(super) struct Caption {
     centre: f64,
     width: f64,
-    /// The lower edge of the last line.
+    /// The y coordinate of the bottom of the caption's last line of text.
     pub(super) bottom: f64,
 }
 
 impl Caption {
-    /// An empty caption that starts at `top`, in an image of this width.
+    /// Creates an empty caption that starts at `top`, in an image of the given width.
     pub(super) fn new(width: f64, top: f64) -> Self {
         Self { centre: width / 2.0, width: width - 20.0, bottom: top }
     }
@@ -36,7 +36,7 @@ impl Caption {
     }
 }
 
-/// Like [`wrapped`], but with lines of similar length.
+/// Like [`wrap_lines`], but makes the lines similar in length.
 fn balanced(text: &str, width: f64) -> Vec<String> {
     let widest = wrapped(text, width);
     let mut narrower = (12..20).map(|twentieths| wrapped(text, width * f64::from(twentieths) / 20.0));
@@ -59,7 +59,7 @@ pub(super) fn wrapped(text: &str, width: f64) -> Vec<String> {
         }
         let end = if last_break == 0 { line.len() } else { last_break };
         line.push(letter);
-        // Chinese characters are equally wide in every weight.
+        // Chinese characters have the same width in every font weight.
         let wide = line.chars().filter(|letter| is_wide(*letter)).count() as f64;
         if letter != ' ' && geometry::width(&line, 1.0) + wide * (1.0 / REGULAR - 1.0) > width {
             lines.push(line[..end].trim().to_owned());

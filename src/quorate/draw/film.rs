@@ -1,7 +1,7 @@
-//! A part of a run as an animated SVG: messages move, and nodes change when they change in the run.
+//! Renders part of a run as an animated SVG, in which messages move and nodes change state.
 //!
-//! The file is a picture of one moment. Its CSS animations only apply for viewers who have not asked for
-//! reduced motion.
+//! The file is a still image with CSS animations added. The animations are disabled for viewers who prefer reduced
+//! motion.
 
 use super::stage::Arrow;
 use super::svg::Strokes;
@@ -11,18 +11,18 @@ use crate::sim::{Flight, Record, Trace};
 use crate::view::FLIGHT_S;
 use std::fmt::Write as _;
 
-/// The shortest and the longest film, in seconds.
+/// The minimum and maximum duration of an animation, in seconds.
 const SECONDS: (f64, f64) = (3.0, 40.0);
-/// The time that the last picture stays before the film starts again, in seconds.
+/// How long the last frame is shown before the animation loops, in seconds.
 const REST_S: f64 = 1.5;
-/// About the most moments of the run that are drawn.
+/// The approximate maximum number of frames drawn from a run.
 const MOMENTS_MAX: usize = 2_000;
 /// The number of straight segments that approximate a message's path.
 const PARTS: u32 = 6;
-/// Placeholder for the picture's name, which is only known at the end.
+/// A placeholder for the image's unique CSS name, which is known only once the image is complete.
 pub(super) const NAME: char = '\u{e000}';
 
-/// The time span of a film, the moment shown by viewers without motion, and the CSS rules for the animations.
+/// An animation's time range, its CSS rules, and the time shown to viewers who prefer reduced motion.
 pub(super) struct Film {
     pub(super) from: Time,
     pub(super) until: Time,
@@ -37,12 +37,12 @@ impl Film {
         Self { from, until, still, seconds: SECONDS.0, rules: String::new(), count: 0 }
     }
 
-    /// A film whose times are playing times instead of times of the run.
+    /// Creates an animation whose times are playback times instead of simulated times.
     pub(super) fn in_real_time(until: Time, still: Time) -> Self {
         Self { seconds: until.as_ms() / 1_000.0, ..Self::new(Time(0), until, still) }
     }
 
-    /// Sets the length of the film so that an average message takes [`FLIGHT_S`].
+    /// Sets the animation's duration so that an average message takes [`FLIGHT_S`].
     pub(super) fn pace(&mut self, flights: &[Flight]) {
         let ways = flights.iter().map(|flight| (flight.arrives - flight.sent).0).sum::<u64>();
         let usual = ways as f64 / flights.len().max(1) as f64;
@@ -50,8 +50,8 @@ impl Film {
         self.seconds = if flights.is_empty() { SECONDS.0 } else { seconds.clamp(SECONDS.0, SECONDS.1) };
     }
 
-    /// The times at which something happens in the span, beginning with its start. If there are too many,
-    /// only some.
+    /// Returns the start time and the time of each event in the animation's range. If there are too many events,
+    /// they are sampled.
     pub(super) fn moments(&self, trace: &Trace) -> Vec<Time> {
         let records = &trace.records()[trace.after(self.from)..trace.after(self.until)];
         let mut times: Vec<Time> = std::iter::once(self.from).chain(records.iter().map(Record::at)).collect();
@@ -59,14 +59,14 @@ impl Film {
         times.into_iter().step_by(1 + records.len() / MOMENTS_MAX).collect()
     }
 
-    /// The position of a time in the film, in percent.
+    /// Converts a time to a CSS keyframe percentage.
     fn percent(&self, at: Time) -> f64 {
         let part = (at.max(self.from).min(self.until) - self.from).0 as f64
             / (self.until - self.from).0.max(1) as f64;
         part * 100.0 * self.seconds / (self.seconds + REST_S)
     }
 
-    /// Animates a shape by these keyframes.
+    /// Animates a shape with the given keyframes.
     fn moved(&mut self, shape: Shape, frames: &str, steps: bool) -> Shape {
         self.count += 1;
         let name = format!("{NAME}-{}", self.count);
@@ -75,7 +75,8 @@ impl Film {
         shape.with("style", format!("animation-name:{name}{timing}"))
     }
 
-    /// Shows each state from its time until that of the next. Equal states share an element.
+    /// Shows each shape in `states` from its start time until the next shape's start time. Identical shapes share
+    /// an SVG element.
     pub(super) fn sequence(&mut self, states: Vec<(Time, Shape)>) -> Vec<Shape> {
         let mut shapes: Vec<(Shape, Vec<(Time, bool)>)> = Vec::new();
         let mut last = None;
@@ -111,7 +112,8 @@ impl Film {
         shapes.into_iter().map(one).collect()
     }
 
-    /// The dot of a message. It covers its way of the period `flown` of the run in the period `played` of the film.
+    /// Animates a message's dot. During the period `played` of the animation, the dot moves as far as the message
+    /// does during the period `flown` of the run.
     fn dot(&mut self, arrow: &Arrow, flown: (Time, Time), played: (Time, Time)) -> Shape {
         let mut dot = Strokes::default();
         arrow.dot(&mut dot, (0.0, 0.0));
@@ -132,7 +134,7 @@ impl Film {
         self.moved(dot, &frames, false)
     }
 
-    /// The messages that are in flight when the period `flown` begins, with moving [dots](Self::dot).
+    /// Draws the messages that are in flight when the period `flown` begins, with moving [dots](Self::animate_dot).
     pub(super) fn hop(&mut self, arrows: &[Arrow], flown: (Time, Time), played: (Time, Time)) -> Vec<Shape> {
         let (mut lines, mut labels) = (Strokes::default(), Strokes::default());
         for arrow in arrows.iter().filter(|arrow| arrow.is_seen(flown.0)) {
@@ -143,7 +145,7 @@ impl Film {
         [lines.shapes, labels.shapes].concat()
     }
 
-    /// A message that is seen for its time: its arrow, and the dot that travels along it.
+    /// Draws a message's arrow and moving dot, which are visible only while the message is shown.
     pub(super) fn message(&mut self, arrow: &Arrow) -> Vec<Shape> {
         let (begin, end) = (arrow.seen.0.max(self.from), arrow.seen.1.min(self.until));
         let (mut line, mut label) = (Strokes::default(), Strokes::default());
@@ -153,14 +155,14 @@ impl Film {
         let shapes = line.shapes.into_iter().chain([dot]).chain(label.shapes);
         let nothing = || Shape::group("", Vec::new());
         let before = (begin > self.from).then(|| (self.from, nothing()));
-        // A message in flight at the end of the film stays until the film starts again.
+        // A message that is in flight at the end stays visible until the animation loops.
         let after = (end < self.until).then(|| (end, nothing()));
         self.sequence(
             before.into_iter().chain([(begin, Shape::group("", shapes.collect()))]).chain(after).collect(),
         )
     }
 
-    /// A shape that moves to the right with the time, from `left` to `right`.
+    /// Moves a shape from `left` to `right` as time passes.
     pub(super) fn passing(&mut self, shape: Shape, (left, right): (f64, f64)) -> Shape {
         let still = left
             + (right - left) * (self.still - self.from).0 as f64 / (self.until - self.from).0.max(1) as f64;

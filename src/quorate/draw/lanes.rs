@@ -1,4 +1,4 @@
-//! Draws the parts of the lanes that do not move: grid, bars, arrows and marks.
+//! Draws the static parts of the timeline's lanes: the grid, role bars, message arrows and decision markers.
 
 use super::pen::{Colour, Letters, Line, Pen};
 use crate::model::{Lang, Names, NodeId, Spec};
@@ -8,44 +8,45 @@ use crate::view::{
 };
 use std::ops::Range;
 
-/// The most stretches that are drawn one by one, in all lanes together.
+/// The maximum number of role bar segments, over all timeline lanes, that are drawn individually instead of in batches.
 const SINGLE_MAX: usize = 800;
-/// The most stretches in one shape. Without a GPU, a shape takes time by the square of its parts in a row.
+/// The maximum number of bar segments in one shape. Without a GPU, drawing time is quadratic in the number of parts
+/// that a shape has in a row.
 const SHAPE_MAX: usize = 32;
-/// The most stretches that are drawn at all.
+/// The maximum number of role bar segments drawn across all lanes of the timeline.
 const STRETCHES_MAX: usize = 4_000;
-/// The same for one lane.
+/// The maximum number of bar segments drawn in one lane.
 const LANE_MAX: usize = 500;
-/// The most arrows that all get a head.
+/// Arrowheads are omitted if there are more arrows than this.
 const HEADS_MAX: usize = 260;
-/// The most arrows that all get a label.
+/// Arrow labels are omitted if there are more arrows than this.
 const WORDS_MAX: usize = 36;
-/// Marks closer together than this, in pixels, are drawn as one.
+/// Decision markers that are closer together than this are drawn as one.
 const MARK_ROOM: f64 = 6.0;
 
-/// Everything that is needed to draw the lanes.
+/// Draws the timeline's lanes from a run's history and trace.
 pub struct Bars<'a> {
-    /// The geometry.
+    /// The position and size of the lanes.
     pub lanes: &'a Lanes,
-    /// The heights that are drawn; lanes outside them are left out.
+    /// The vertical range to draw. Lanes outside it are skipped.
     pub band: Range<f64>,
     /// The state of each node over time.
     pub history: &'a History,
-    /// The trace, for the messages.
+    /// The run's trace, from which the message arrows are drawn.
     pub trace: &'a Trace,
-    /// The protocol.
+    /// The protocol's description, which provides the names of its roles and messages.
     pub spec: &'a Spec,
     /// The language of the texts.
     pub lang: Lang,
 }
 
 impl Bars<'_> {
-    /// Draws the lanes, and leaves the drawn messages in `found`.
+    /// Draws the lanes and stores the drawn message arrows in `found`.
     pub fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
         self.draw_named(pen, found, &Names::default());
     }
 
-    /// The same, with a scenario's names.
+    /// Like `draw`, but uses a scenario's node names.
     #[doc(hidden)]
     pub fn draw_named(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>, names: &Names) {
         self.grid(pen);
@@ -65,14 +66,14 @@ impl Bars<'_> {
         self.marks(pen);
     }
 
-    /// The nodes whose lanes reach into the band.
+    /// Returns the nodes whose timeline lanes overlap the vertical range being drawn.
     fn nodes(&self) -> impl Iterator<Item = NodeId> {
         let near = self.band.start - self.lanes.pitch..self.band.end + self.lanes.pitch;
         NodeId::all(self.lanes.nodes).filter(move |node| near.contains(&self.lanes.y(*node)))
     }
 
-    /// The stretches of a node in the window. Where they are too many to tell apart, each also covers the short
-    /// ones that follow it.
+    /// Returns a node's bar segments in the visible time range. If there are too many to distinguish, short
+    /// segments are merged into the preceding one.
     fn stretches(&self, node: NodeId) -> impl Iterator<Item = Stretch> {
         let mut rest = self.history.lane(node, self.lanes.begin(), self.lanes.end());
         let room =
@@ -98,14 +99,14 @@ impl Bars<'_> {
         pen.stroke(Line(Colour::LINE_2, 1.0, 1.0, false));
     }
 
-    /// The left and right edge of a stretch, in pixels.
+    /// Returns the left and right edges of a bar segment, in pixels.
     fn edges(&self, stretch: &Stretch) -> (f64, f64) {
         let left = self.lanes.x(stretch.from).max(self.lanes.left - 8.0);
         let right = self.lanes.x(stretch.until).min(self.lanes.width + 8.0);
         (left, right.max(left + 1.5))
     }
 
-    /// Draws the stretches of a node. If they are many, those that look alike share shapes.
+    /// Draws a node's bar segments. If there are many, segments with the same style are batched into shared shapes.
     fn lane(&self, pen: &mut impl Pen, node: NodeId) {
         let mut stretches: Vec<Stretch> = self.stretches(node).collect();
         let is_crowded = stretches.len() > SINGLE_MAX / self.lanes.nodes;
@@ -177,7 +178,7 @@ impl Bars<'_> {
         }
     }
 
-    /// Draws how much each node sends, as a skyline below its lane.
+    /// Draws a histogram below each lane of how much its node sends.
     fn traffic(&self, pen: &mut impl Pen) {
         let room = self.lanes.pitch * 0.62 - self.lanes.bar / 2.0 - 2.0;
         pen.begin();
@@ -217,7 +218,6 @@ impl Bars<'_> {
         }
     }
 
-    /// The start and end of an arrow.
     fn ends(&self, arrow: &Arrow) -> ((f64, f64), (f64, f64)) {
         let down = if arrow.to > arrow.from { 1.0 } else { -1.0 };
         let half = self.lanes.bar / 2.0 * down;
@@ -262,7 +262,7 @@ impl Bars<'_> {
     /// Writes the names of messages on their arrows where they do not overlap.
     fn words(&self, pen: &mut impl Pen, found: &[Arrow]) {
         let size = 11.0 * self.lanes.scale;
-        // The texts written so far, each with its left and right edge and its height.
+        // The left edge, right edge and y coordinate of each label drawn so far.
         let mut taken: Vec<(f64, f64, f64)> = Vec::new();
         let high = 13.0 * self.lanes.scale;
         for arrow in found.iter().filter(|arrow| arrow.ink != Ink::Grey) {
@@ -314,7 +314,7 @@ impl Bars<'_> {
     }
 }
 
-/// The position of the lower tip of a decision's mark.
+/// Returns the position of the lower tip of a decision marker.
 #[must_use]
 pub fn mark_at(lanes: &Lanes, mark: &Mark) -> (f64, f64) {
     (lanes.x(mark.at), lanes.y(mark.node) - lanes.bar / 2.0 - 0.5)

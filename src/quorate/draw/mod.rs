@@ -1,9 +1,8 @@
-//! Drawing: turns the pictures of [`crate::view`] into lines, colours and letters, both for the page and for
-//! files.
+//! Converts the layouts of [`crate::view`] into shapes and text, for both the playground and SVG files.
 //!
-//! Everything that can be clicked is made of [`Shape`]s, which become elements of the page. Moving or
-//! numerous things are drawn with a [`Pen`], which on the page is a canvas. A file contains both as SVG,
-//! styled by the page's own sheet.
+//! Anything clickable is made of [`Shape`]s, which become DOM elements. Moving or numerous items are drawn with a
+//! [`Pen`], which is a canvas in the playground. An exported file contains both as SVG, styled by the playground's
+//! stylesheet.
 //!
 //! | what | file |
 //! |---|---|

@@ -1,10 +1,10 @@
-//! Path geometry for [portable](super::portable) files, which spell out dashes, hatching and wide lines.
+//! Path geometry for [portable](super::portable) files, in which dashes, hatching and wide lines are explicit paths.
 
 use super::round;
 use crate::view::scene::geometry::{Point, Rect, along, direction, distance};
 use std::f64::consts::{SQRT_2, TAU};
 
-/// The number of straight segments that stand for a curve.
+/// The number of straight segments that approximate a curve.
 const SEGMENTS: u32 = 16;
 
 fn pair((x, y): Point) -> String {
@@ -15,7 +15,7 @@ fn polyline(points: &[Point]) -> String {
     format!("M{}", points.iter().copied().map(pair).collect::<Vec<_>>().join("L"))
 }
 
-/// The numbers in an attribute or in the arguments of a path command.
+/// Parses the numbers in an attribute or in the arguments of a path command.
 pub(super) fn numbers(text: &str) -> Vec<f64> {
     let text = text.replace('-', " -").replace("px", "");
     text.split([' ', ',']).filter_map(|word| word.parse().ok()).collect()
@@ -35,7 +35,7 @@ pub(super) fn rounded(area: &Rect, corner: f64) -> String {
     format!("M{}{}z", pair((left + r, top)), sides.concat())
 }
 
-/// The subpaths of a path as polylines. `None` if it has a command that is not supported.
+/// Converts each subpath to a polyline. Returns `None` if the path has an unsupported command.
 pub(super) fn flattened(path: &str) -> Option<Vec<Vec<Point>>> {
     let mut lines: Vec<Vec<Point>> = Vec::new();
     let shares = || (1..=SEGMENTS).map(|step| f64::from(step) / f64::from(SEGMENTS));
@@ -60,7 +60,7 @@ pub(super) fn flattened(path: &str) -> Option<Vec<Vec<Point>>> {
     Some(lines)
 }
 
-/// The point at a share of an elliptical arc that is not rotated (SVG 1.1, F.6.5).
+/// Returns the point at the fraction `share` along an unrotated elliptical arc (SVG 1.1, F.6.5).
 fn on_arc(ends: [Point; 2], (rx, ry): Point, is_large: bool, is_clockwise: bool, share: f64) -> Point {
     if rx <= 0.0 || ry <= 0.0 || ends[0] == ends[1] {
         return ends[1];
@@ -76,7 +76,7 @@ fn on_arc(ends: [Point; 2], (rx, ry): Point, is_large: bool, is_clockwise: bool,
     ((centre.0 + radius * cos) * rx, (centre.1 + radius * sin) * ry)
 }
 
-/// The dashes of a polyline, each as a subpath. Both lengths must be positive.
+/// Splits a polyline into dashes, with one subpath per dash. `dash` and `gap` must be positive.
 pub(super) fn dashed(line: &[Point], dash: f64, gap: f64) -> String {
     let (mut path, mut is_drawn, mut left) = (polyline(&line[..1]), true, dash);
     for ends in line.windows(2) {
@@ -95,7 +95,7 @@ pub(super) fn dashed(line: &[Point], dash: f64, gap: f64) -> String {
     path
 }
 
-/// Rising diagonal lines across an area, at a distance from each other.
+/// Returns a path of rising diagonal lines that are `spacing` apart and fill an area.
 pub(super) fn hatched(area: &Rect, spacing: f64) -> String {
     let step = spacing * SQRT_2;
     let line = |index: i32| {
@@ -108,7 +108,7 @@ pub(super) fn hatched(area: &Rect, spacing: f64) -> String {
     (first.ceil() as i32..=last.floor() as i32).map(line).collect()
 }
 
-/// The clockwise path around the inside of a closed polyline.
+/// Converts a closed polyline to a path with clockwise winding.
 pub(super) fn clockwise(mut line: Vec<Point>) -> String {
     if line.windows(2).map(|ends| ends[0].0 * ends[1].1 - ends[1].0 * ends[0].1).sum::<f64>() < 0.0 {
         line.reverse();
@@ -116,7 +116,7 @@ pub(super) fn clockwise(mut line: Vec<Point>) -> String {
     polyline(&line) + "z"
 }
 
-/// Clockwise paths around what a round pen covers along a polyline.
+/// Returns clockwise paths that cover the same area as a stroke along the polyline with round caps and joins.
 pub(super) fn widened(line: &[Point], width: f64) -> String {
     let half = width / 2.0;
     let band = |ends: &[Point]| {

@@ -13,24 +13,24 @@ impl Colour {
         "--ink-2", "--t1", "--t2", "--t3", "--t4", "--t5", "--t6", "--ink-3", "--bad", "--line-2", "--panel",
         "--down", "--good", "--accent",
     ];
-    /// Roles in the bars.
+    /// The colour of role names in the timeline's bars.
     pub const INK_2: Self = Self(0);
-    /// Timers.
+    /// The colour of timers.
     pub const INK_3: Self = Self(7);
-    /// Lost messages.
+    /// The colour of lost messages.
     pub const BAD: Self = Self(8);
-    /// Grid lines, and nodes in a role of the lowest rank.
+    /// The colour of grid lines, and of nodes whose role has the lowest rank.
     pub const LINE_2: Self = Self(9);
-    /// The text on coloured labels, in the colour of the background.
+    /// The background colour, which is also used for text on coloured labels.
     pub const PANEL: Self = Self(10);
-    /// Paused and crashed nodes.
+    /// The colour of paused and crashed nodes.
     pub const DOWN: Self = Self(11);
-    /// Decisions.
+    /// The colour of decisions.
     pub const GOOD: Self = Self(12);
-    /// The selection.
+    /// The colour of the selection.
     pub const ACCENT: Self = Self(13);
 
-    /// Its index in [`Self::NAMES`].
+    /// Returns the colour's index in [`Self::NAMES`].
     #[must_use]
     pub const fn index(self) -> usize {
         self.0
@@ -47,20 +47,20 @@ impl From<Ink> for Colour {
 #[derive(Clone, Copy, Debug)]
 pub struct Line(pub Colour, pub f64, pub f64, pub bool);
 
-/// The style of a text.
+/// The size, colour and alignment of text.
 #[derive(Clone, Copy, Debug)]
 pub struct Letters {
     /// Font size in pixels.
     pub size: f64,
-    /// Colour.
+    /// The text colour.
     pub colour: Colour,
     /// Whether the given point is the middle of the text, not its start.
     pub centred: bool,
-    /// Whether it has an outline in the background's colour, which separates it from what lies below.
+    /// Whether the text has an outline in the background colour, which separates it from the shapes behind it.
     pub rimmed: bool,
 }
 
-/// Draws paths and texts. A path is begun, extended, and then filled or stroked.
+/// A canvas-like interface for paths and text. Begin a path, extend it, and then fill or stroke it.
 pub trait Pen {
     /// Begins a new path.
     fn begin(&mut self);
@@ -70,17 +70,17 @@ pub trait Pen {
     fn line_to(&mut self, to: (f64, f64));
     /// Adds a quadratic curve.
     fn bend_to(&mut self, control: (f64, f64), to: (f64, f64));
-    /// Adds a part of a circle, clockwise from its top; `turn` is 1 for the whole circle.
+    /// Adds a circular arc, clockwise from the top. `turn` is the fraction of the full circle.
     fn arc(&mut self, middle: (f64, f64), radius: f64, turn: f64);
-    /// Adds a rectangle with rounded corners; `corner` is its upper left one.
+    /// Adds a rounded rectangle with its top-left corner at `corner` and the corner radius `round`.
     fn tile(&mut self, corner: (f64, f64), size: (f64, f64), round: f64);
     /// Fills the path; `seen` is the opacity, from 0 to 1.
     fn fill(&mut self, colour: Colour, seen: f64);
     /// Strokes the path.
     fn stroke(&mut self, line: Line);
-    /// The width of a text in pixels.
+    /// Measures the width of `text` in pixels.
     fn width(&mut self, text: &str, size: f64) -> f64;
-    /// Writes a text; `at` is at half its height.
+    /// Draws text, vertically centred on `at`.
     fn write(&mut self, text: &str, at: (f64, f64), letters: Letters);
     /// Sets the opacity of everything that follows, from 0 to 1.
     fn fade(&mut self, seen: f64);
@@ -105,18 +105,18 @@ pub trait Pen {
 /// The label of a message.
 #[derive(Clone, Copy, Debug)]
 pub struct Label {
-    /// The message's word, as an index in [`crate::model::Spec::messages`].
+    /// The message type, as an index into [`crate::model::Spec::messages`].
     pub code: u8,
-    /// The text of that word.
+    /// The display name of the message type.
     pub text: &'static str,
-    /// Its colour.
+    /// The label's colour.
     pub ink: Ink,
-    /// The scale of the letters.
+    /// The scale factor for the text.
     pub scale: f64,
 }
 
 impl Label {
-    /// Font size, height, and horizontal padding.
+    /// Returns the font size, height and horizontal padding.
     fn measures(&self) -> [f64; 3] {
         let plain = if self.ink == Ink::Grey { [9.5, 16.0, 10.0] } else { [11.5, 20.0, 15.0] };
         plain.map(|length| length * self.scale)

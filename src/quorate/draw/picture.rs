@@ -1,4 +1,5 @@
-//! Draws a moment of a run as an SVG file: the stage, the lanes or both, with a description in words.
+//! Draws a point in a run as an SVG file that contains the cluster diagram, the timeline's lanes or both, and a
+//! text description.
 
 use super::film::{Film, NAME};
 use super::svg::{Strokes, Theme, Writer, escaped};
@@ -14,34 +15,33 @@ use crate::tell::{Stop, Tale};
 use crate::view::{self, Caption, History, Lanes, TallyRing, Told, WindowMark};
 use std::hash::Hasher as _;
 
-/// The font size on a desktop screen.
 pub(super) const DESK: f64 = 13.0;
-/// The height of a stage, as a share of its width.
+/// The height of a landscape diagram as a fraction of its width.
 const FLAT: f64 = 0.56;
-/// Below this width a stage is upright, and this is its height as a share of its width.
+/// The width below which a diagram uses portrait orientation, and its height-to-width ratio in that case.
 const UPRIGHT: (f64, f64) = (560.0, 1.2);
-/// The width at which a stage has zoom 1.
+/// The width at which a diagram has zoom 1.
 const USUAL: f64 = 1_000.0;
-/// The most lanes that are high enough for labels.
+/// The maximum number of nodes for which the timeline's lanes are drawn tall enough for labels.
 const WIDE_LANES: usize = 11;
 
 /// The parts of a run that a picture shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Show {
-    /// The stage as in a story: nodes, votes and the leader.
+    /// The simplified diagram used in stories, with the nodes, votes and leader.
     Watch,
-    /// The stage with all labels of the nodes.
+    /// The diagram with all node labels.
     Stage,
     /// A lane for each node, over the whole run.
     Lanes,
-    /// The stage with the lanes below it.
+    /// The diagram with the lanes below it.
     Both,
 }
 
-/// The options of a picture.
+/// The options for rendering a run as an SVG image.
 #[derive(Clone, Copy, Debug)]
 pub struct Picture {
-    /// The parts that it shows.
+    /// The parts of the run to show.
     pub show: Show,
     /// Light or dark colours.
     pub theme: Theme,
@@ -49,51 +49,52 @@ pub struct Picture {
     pub lang: Lang,
     /// The width in pixels. The height follows from it.
     pub width: f64,
-    /// Whether it has a background of its own, or lets the surrounding page show through.
+    /// Whether the image has an opaque background instead of a transparent one.
     pub has_ground: bool,
 }
 
-/// A moment of a scenario's run, to which the run was moved.
+/// The point in a run to draw. The run must already be positioned at that point.
 pub struct Seen<'a> {
-    /// The scenario.
+    /// The scenario whose run is drawn.
     pub scenario: &'a Scenario,
-    /// Its run.
+    /// The scenario's run.
     pub run: &'a dyn Cluster,
-    /// The moment.
+    /// The state of the cluster at the time being drawn.
     pub frame: &'a Frame,
-    /// The stop of the tale, if the moment is one.
+    /// The narration step at the time being drawn, if any.
     pub stop: Option<Stop>,
-    /// The quorum that the event completed. The picture finds it in the run, so this may be `None`.
+    /// The quorum that the displayed event completed. This may be `None`, because the renderer finds the quorum in
+    /// the run.
     pub won: Option<TallyRing>,
 }
 
 impl Picture {
-    /// The moment as an SVG file. The same moment always gives the same bytes.
+    /// Renders a point in a run as an SVG file. The same input always produces the same bytes.
     #[must_use]
     pub fn draw(&self, seen: &Seen) -> String {
         self.draw_with(seen, History::default())
     }
 
-    /// Like [`draw`](Self::draw), with lanes that were read before, or a part of them.
+    /// Like [`draw`](Self::draw), but reuses a lane history that is already fully or partly computed.
     #[must_use]
     pub fn draw_with(&self, seen: &Seen, history: History) -> String {
         self.draw_as(seen, history, self.staged_view(seen))
     }
 
-    /// The view that the story chooses at a moment.
+    /// Returns the kind of diagram that the scenario's story selects for the time being drawn.
     pub(super) fn staged_view(&self, seen: &Seen) -> View {
         let stop = seen.stop.filter(|stop| self.is_told() && stop.at == seen.frame.at);
         let beat = stop.and_then(|stop| stop.said.beat());
         beat.and_then(|beat| seen.scenario.staging(beat)).map_or(View::Scene, |staging| staging.view)
     }
 
-    /// Like [`draw_with`](Self::draw_with), with this view on the stage, whichever the story chooses.
+    /// Like [`draw_with`](Self::draw_with), but uses `view` instead of the view that the story selects.
     #[must_use]
     pub fn draw_as(&self, seen: &Seen, history: History, view: View) -> String {
         self.draw_excerpt(seen, history, view, Excerpt::default())
     }
 
-    /// Like [`draw_as`](Self::draw_as), with a chosen part of the run in a sequence diagram.
+    /// Like [`draw_as`](Self::draw_as), but `excerpt` selects the part of the run that a sequence diagram shows.
     pub(super) fn draw_excerpt(&self, seen: &Seen, history: History, view: View, excerpt: Excerpt) -> String {
         let (layout, mut stage) = (seen.scenario.layout(), Stage::default());
         let mut sight = Sight { view, excerpt, grows: true, ..self.sight(&layout, seen.run, seen.frame) };
@@ -107,7 +108,7 @@ impl Picture {
         self.file(seen, history, None, (stage.still(&sight), height), &self.title(seen), &words)
     }
 
-    /// A part of a run as an animated SVG file. For viewers without motion it shows the present moment of
+    /// Renders part of a run as an animated SVG file. Viewers who prefer reduced motion see the current position of
     /// `run`.
     pub fn film(&self, scenario: &Scenario, run: &mut dyn Cluster, from: Time, until: Time) -> String {
         let (mut frame, still) = (Frame::default(), run.moment().0);
@@ -131,7 +132,7 @@ impl Picture {
         self.file(&seen, History::default(), Some(film), (stage, self.height()), &title, &words)
     }
 
-    /// The height of the stage in pixels.
+    /// Returns the height of the diagram in pixels.
     pub(super) fn height(&self) -> f64 {
         (self.width * if self.is_upright() { UPRIGHT.1 } else { FLAT }).round()
     }
@@ -169,7 +170,7 @@ impl Picture {
         self.document(writer, height, film, title, words)
     }
 
-    /// The file for diagrams with captions.
+    /// Renders an SVG file from the shapes of diagrams and their captions.
     pub(super) fn captioned(
         &self,
         shapes: Vec<Shape>,
@@ -207,7 +208,7 @@ impl Picture {
         )
     }
 
-    /// Colours a part of the picture, from `top` down.
+    /// Fills a horizontal band of the background, starting at `top`, unless the image is transparent.
     fn put_ground(&self, writer: &mut Writer, (top, height): (f64, f64), colour: &str) {
         if self.has_ground {
             let ground = Shape::new("rect", "").at([("y", top), ("width", self.width), ("height", height)]);
@@ -226,15 +227,17 @@ impl Picture {
         format!("{} · {} ms", self.name(seen.scenario), round(seen.frame.at.as_ms()))
     }
 
-    /// The stop of the tale at this moment, if a story is shown.
+    /// Returns the narration step for the event being drawn, or `None` if there is none or the image is not in
+    /// story mode.
     fn stop<'a>(&self, seen: &'a Seen) -> Option<&'a Stop> {
         seen.stop.as_ref().filter(|stop| self.is_told() && stop.event == seen.frame.event)
     }
 
-    /// The description for screen readers: the page's sentence about the moment, every node, and what else is `drawn`.
+    /// Returns the description for screen readers, which covers the current caption, every node and the items in
+    /// `drawn`.
     fn described(&self, seen: &Seen, drawn: &[String]) -> String {
         let Seen { scenario, run, frame, .. } = seen;
-        // The sentence of the stop, or else a description of what is happening.
+        // Use the narration step's caption, or fall back to a description of the current event.
         let caption = self.stop(seen).map(|stop| stop.caption(scenario, *run, self.lang));
         let Caption { text, small, alert, .. } =
             caption.unwrap_or_else(|| view::caption(frame, *run, Told::Stepping, self.lang));
@@ -261,11 +264,11 @@ impl Picture {
         Sight { zoom: self.zoom(), is_told: self.is_told(), ..sight }
     }
 
-    /// The stage, animated over a part of the run.
+    /// Animates the diagram over part of the run.
     fn scenes(&self, layout: &Layout, run: &mut dyn Cluster, film: &mut Film) -> Shape {
         let (mut frame, mut stage) = (Frame::default(), Stage::default());
         let (mut flights, mut arrows) = (Vec::<Flight>::new(), Vec::<(f64, super::stage::Arrow)>::new());
-        // The states of the layers below the messages, of the things, and of the layers above.
+        // The states over time of the layers below the messages, of the interactive items, and of the layers above.
         let mut parts: [Vec<Vec<(Time, Shape)>>; 3] = Default::default();
         for at in film.moments(run.trace()) {
             run.seek(Moment::Time(at));
@@ -289,7 +292,7 @@ impl Picture {
                     None => arrows.push((drawing.zoom, arrow.clone())),
                 }
             }
-            // A request is drawn until its answer comes.
+            // A request is drawn until its reply arrives.
             let is_over = |known: &super::stage::Arrow| {
                 known.seen.1.0 == u64::MAX && !stage.arrows().iter().any(|now| now.is(known))
             };
@@ -304,7 +307,7 @@ impl Picture {
         Shape::group("pic-stage", [under, arrows.iter().map(message).collect(), things, over].concat())
     }
 
-    /// The lanes, beginning at height `top`, and their own height.
+    /// Draws the lanes starting at the y coordinate `top`. Returns the shape and its height.
     fn lanes(&self, seen: &Seen, mut history: History, top: f64, film: Option<&mut Film>) -> (Shape, f64) {
         let Seen { scenario, run, frame, .. } = seen;
         let (count, end) = (frame.nodes.len(), run.end());
@@ -324,7 +327,7 @@ impl Picture {
         };
         bars.draw_named(&mut strokes, &mut Vec::new(), &scenario.names(self.lang));
         let (high, now) = (lanes.height(), lanes.x(frame.at));
-        // The veil over the future, and the line at the present moment.
+        // An overlay that dims the future, and the playhead.
         let future = Shape::new("rect", "").at([("width", lanes.width), ("height", high)]);
         let future = future.with("fill", "var(--panel)").with("opacity", "0.62");
         let head = Shape::path("", format!("M0 -{}V{}", round(super::AXIS), round(high)));
@@ -380,7 +383,7 @@ impl Picture {
     }
 }
 
-/// The window of a fault, with its name in the first box.
+/// Draws a fault's boxes, with its name in the first box.
 fn window(mark: &WindowMark, scale: f64) -> Shape {
     let mut inside: Vec<Shape> = mark.panes.iter().map(|at| pane(mark, at)).collect();
     inside.extend(mark.panes.first().map(|at| pane_label(at, scale, mark.labels())));

@@ -15,7 +15,7 @@ use std::fmt::Write as _;
 
 const LATIN_FONTS: &str = "system-ui,Segoe UI,DejaVu Sans,sans-serif";
 const CHINESE_FONTS: &str = "Noto Sans CJK SC,PingFang SC,Microsoft YaHei,sans-serif";
-/// The beginnings of the names of inherited properties.
+/// The name prefixes of the CSS properties that SVG elements inherit from their parents.
 const INHERITED: [&str; 5] = ["fill", "stroke", "font", "text", "paint"];
 
 /// An element whose attributes include its computed styles.
@@ -41,18 +41,18 @@ impl Styled {
         self
     }
 
-    /// Removes the attributes whose names begin like this.
+    /// Removes the attributes whose names start with `prefix`.
     fn without(mut self, prefix: &str) -> Self {
         self.values.retain(|name, _| !name.starts_with(prefix));
         self
     }
 
-    /// The colour of its `fill` or `stroke`, if that is visible.
+    /// Returns the element's `fill` or `stroke` colour, or `None` if it is invisible.
     fn paint(&self, name: &str) -> Option<&str> {
         Some(self.get(name)).filter(|colour| !matches!(*colour, "" | "none" | "transparent"))
     }
 
-    /// The area of a `rect`.
+    /// Returns the bounds of a `rect` element.
     fn area(&self) -> Rect {
         let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| self.number(name));
         Rect::between((x, y), (x + width, y + height))
@@ -67,14 +67,14 @@ impl Styled {
         }
     }
 
-    /// A path in the style of its stroke.
+    /// Creates an unfilled path with this element's stroke style.
     fn stroked(&self, path: String) -> Self {
         let mut values = self.values.clone();
         values.retain(|name, _| name.starts_with("stroke") || name == "opacity" || name == "transform");
         Self { tag: "path", values, ..self.clone() }.with("fill", "none").with("d", path)
     }
 
-    /// Moves its inherited properties to the elements inside it.
+    /// Moves the element's inheritable properties to its children.
     fn hand_down(&mut self) {
         self.values.retain(|name, value| {
             let is_inherited = INHERITED.iter().any(|prefix| name.starts_with(prefix));
@@ -85,7 +85,7 @@ impl Styled {
         });
     }
 
-    /// A translucent group of one colour as a single path, so that it is no darker where its parts overlap.
+    /// Merges a translucent group of one colour into a single path, so that it is not darker where its parts overlap.
     fn united(&self) -> Option<Self> {
         self.values.get("opacity")?;
         let (colour, mut path) = (self.inside.first()?.paint("fill")?, String::new());
@@ -109,7 +109,7 @@ impl Styled {
         Some(own.with("fill", colour).with("d", path))
     }
 
-    /// The path of its dashes, if its stroke has any.
+    /// Returns the stroke's dashes as an explicit path, or `None` if the stroke is not dashed.
     fn dashes(&self) -> Option<String> {
         let [dash, gap] = numbers(self.get("stroke-dasharray"))[..] else { return None };
         let lines = flattened(&self.outline()).filter(|_| dash > 0.0 && gap > 0.0)?;
@@ -117,7 +117,7 @@ impl Styled {
     }
 }
 
-/// The elements of a portable file.
+/// Writes the elements of a portable SVG file.
 #[derive(Default)]
 pub(super) struct Portable {
     patterns: Vec<Styled>,
@@ -128,7 +128,8 @@ impl Portable {
     pub(super) fn put(&mut self, mut element: Styled) {
         match element.tag {
             "defs" => self.patterns.append(&mut element.inside),
-            // It clips the lanes to a part of the run, but a still picture shows the whole run.
+            // The nested `svg` clips the lanes to part of the run. A still image shows the whole run, so it needs
+            // no clipping.
             "svg" => {
                 self.group(["x", "width", "height", "viewBox"].into_iter().fold(element, Styled::without))
             }

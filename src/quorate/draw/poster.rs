@@ -8,11 +8,12 @@ use crate::scenario::{Scenario, View};
 use crate::sim::{Cluster, Frame, Moment};
 use crate::tell::{Tale, poster};
 
-/// The height of a figure's diagram in a column of text, and on a phone.
+/// The height in pixels of an embedded figure's diagram, as (landscape, portrait).
 const FIGURE_HEIGHT: (f64, f64) = (280.0, 290.0);
 
 impl Picture {
-    /// Draws a finished run at a time, or else at its most telling moment. The view defaults to that of the story.
+    /// Draws a finished run at time `at`, or at its most representative point if `at` is `None`. The view defaults
+    /// to the story's view.
     #[doc(hidden)]
     pub fn poster(
         &self,
@@ -22,8 +23,7 @@ impl Picture {
         view: Option<View>,
         excerpt: Excerpt,
     ) -> String {
-        // While a story is told, the picture stops at the event of the stop, not at the last event of that
-        // time.
+        // In story mode, show the narration step's event instead of the last event with the same timestamp.
         let stop = match at {
             None => poster(scenario, run),
             Some(at) => {
@@ -37,8 +37,8 @@ impl Picture {
         self.draw_excerpt(&seen, Default::default(), view.unwrap_or_else(|| self.staged_view(&seen)), excerpt)
     }
 
-    /// Draws the diagram of a figure with a sentence below it. It shows the time `at`, or else the one that
-    /// the sentence is `about`.
+    /// Draws a figure's diagram with a sentence below it. The diagram shows time `at` if given, and otherwise time
+    /// `about`, which the sentence describes.
     #[doc(hidden)]
     pub fn figure(
         &self,

@@ -1,4 +1,4 @@
-//! SVG elements, which the page turns into its own elements and a file contains as text.
+//! A tree of SVG elements, which is rendered to the DOM in the playground and to text in files.
 
 /// An SVG element. The stylesheet styles it by its classes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -7,40 +7,41 @@ pub struct Shape {
     pub tag: &'static str,
     /// CSS classes, separated by spaces.
     pub class: String,
-    /// All other attributes.
+    /// The element's attributes other than `class`, as (name, value) pairs.
     pub attributes: Vec<(&'static str, String)>,
-    /// The text that it contains.
+    /// The element's text content.
     pub text: String,
-    /// The elements that it contains.
+    /// The child elements.
     pub inside: Vec<Self>,
 }
 
 impl Shape {
-    /// An element with these classes.
+    /// Creates an element with the given CSS classes.
     #[must_use]
     pub fn new(tag: &'static str, class: impl Into<String>) -> Self {
         Self { tag, class: class.into(), ..Self::default() }
     }
 
-    /// A group of elements.
+    /// Creates a `g` element with the given children.
     #[must_use]
     pub fn group(class: impl Into<String>, inside: Vec<Self>) -> Self {
         Self { inside, ..Self::new("g", class) }
     }
 
-    /// A path; `way` is its `d` attribute.
+    /// Creates a `path` element whose `d` attribute is `data`.
     #[must_use]
     pub fn path(class: impl Into<String>, way: String) -> Self {
         Self::new("path", class).with("d", way)
     }
 
-    /// A circle.
+    /// Creates a `circle` element.
     #[must_use]
     pub fn circle(class: impl Into<String>, (x, y): (f64, f64), r: f64) -> Self {
         Self::new("circle", class).at([("cx", x), ("cy", y), ("r", r)])
     }
 
-    /// A text; the point is on its baseline. `text-anchor` says whether it starts, ends or is centred there.
+    /// Creates a `text` element with its baseline at the given point. `text-anchor` determines whether the text
+    /// starts, ends or is centred there.
     #[must_use]
     pub fn words(class: impl Into<String>, (x, y): (f64, f64), text: impl Into<String>) -> Self {
         Self { text: text.into(), ..Self::new("text", class).at([("x", x), ("y", y)]) }
@@ -53,7 +54,7 @@ impl Shape {
         self
     }
 
-    /// Adds attributes with numbers, such as coordinates and lengths.
+    /// Adds numeric attributes, such as coordinates and lengths.
     #[must_use]
     pub fn at<const N: usize>(mut self, numbers: [(&'static str, f64); N]) -> Self {
         self.attributes.extend(numbers.map(|(name, value)| (name, round(value))));
@@ -61,10 +62,10 @@ impl Shape {
     }
 }
 
-/// A coordinate, rounded to tenths of a pixel.
+/// Formats a coordinate, rounded to a tenth of a pixel.
 #[must_use]
 pub fn round(value: f64) -> String {
-    // Whole numbers are written many times faster than fractions.
+    // Formatting integers is many times faster than formatting floats.
     let tenths = (value * 10.0).round() as i64;
     let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
     match size % 10 {

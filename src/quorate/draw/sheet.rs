@@ -1,8 +1,8 @@
-//! Reads the page's stylesheets for pictures, so that files have the same colours, lines and letters as the
-//! page.
+//! Parses the playground's stylesheets, so that exported images have the same colours, lines and fonts as the
+//! playground.
 //!
-//! Rules are applied as by a browser, and their values are computed here: programs that read the file need
-//! not support CSS variables or mixed colours.
+//! Rules are applied as in a browser. Their values are computed here, so that programs that read the file need not
+//! support CSS variables or `color-mix`.
 
 use super::shape::round;
 use std::collections::BTreeMap;
@@ -35,13 +35,13 @@ const PROPERTIES: [&str; 15] = [
     "display",
 ];
 
-/// Property values that rules give to an element, including CSS variables.
+/// An element's CSS property values by name, including CSS variables.
 pub(super) type Values = BTreeMap<String, String>;
 
-/// An element as selectors see it: its tag and its classes.
+/// An SVG element's tag name and CSS classes, which selectors are matched against.
 pub(super) type Element = (&'static str, Vec<String>);
 
-/// A selector: elements nested in each other, each with an optional tag and its classes.
+/// A descendant selector, outermost part first. Each part has an optional tag and a list of classes.
 type Selector = Vec<(String, Vec<String>)>;
 
 struct Rule {
@@ -51,7 +51,7 @@ struct Rule {
     values: Vec<(String, String)>,
 }
 
-/// The rules that can apply to a picture.
+/// The parsed CSS rules and variables that can apply to an exported image.
 pub(super) struct Sheet {
     rules: Vec<Rule>,
     colours: Values,
@@ -61,7 +61,7 @@ impl Sheet {
     pub(super) fn new() -> Self {
         let mut sheet = Self { rules: Vec::new(), colours: Values::new() };
         SHEETS.iter().for_each(|text| sheet.read(text));
-        // Later rules override earlier ones. The stable sort keeps rules of equal strength in their order.
+        // Later rules override earlier ones. The stable sort preserves the order of rules with equal specificity.
         sheet.rules.sort_by_key(|rule| rule.strength);
         sheet
     }
@@ -72,7 +72,7 @@ impl Sheet {
             let head = head.rsplit("*/").next().unwrap_or(head).trim();
             let (body, after) = after.split_at(closing(after, '{', '}'));
             rest = after.get(1..).unwrap_or_default();
-            // Skips at-rules: they depend on the window, which a picture does not have.
+            // Skip at-rules, because they depend on a browser window.
             if head.contains('@') {
                 continue;
             }
@@ -91,7 +91,7 @@ impl Sheet {
         }
     }
 
-    /// The values that the rules give to the last of `elements`, which are nested in each other.
+    /// Returns the styles of the last of `elements`. The preceding elements are its ancestors.
     pub(super) fn of(&self, elements: &[Element]) -> Values {
         let mut values = Values::new();
         for rule in self.rules.iter().filter(|rule| is_met(&rule.selector, elements)) {
@@ -100,8 +100,8 @@ impl Sheet {
         values
     }
 
-    /// The final value of a property: with `variables` of the surrounding elements replaced, in light or dark
-    /// colours, and with a `rem` of this many pixels.
+    /// Computes a property's final value. Substitutes the inherited `variables`, picks the light or dark colour,
+    /// and converts lengths using `rem` pixels per rem.
     pub(super) fn resolve(&self, value: &str, variables: &Values, dark: bool, rem: f64) -> String {
         let mut value = value.to_owned();
         // The last function in the text contains no other one, so it is replaced first.
@@ -145,7 +145,7 @@ fn closing(text: &str, open: char, close: char) -> usize {
     end.map_or(text.len(), |(place, _)| place)
 }
 
-/// Splits a text at a character, except within brackets.
+/// Splits text at a separator, except inside parentheses.
 fn apart(text: &str, sign: char) -> Vec<&str> {
     let mut depth = 0;
     let parts = text.split(|letter: char| {
@@ -155,7 +155,7 @@ fn apart(text: &str, sign: char) -> Vec<&str> {
     parts.map(str::trim).collect()
 }
 
-/// The selectors of a list, with `:is(…)` expanded to one selector for each choice.
+/// Splits a selector list, expanding `:is(…)` into one selector per alternative.
 fn alternatives(list: &str) -> Vec<String> {
     let mut out = Vec::new();
     for one in apart(list, ',') {
@@ -184,7 +184,7 @@ fn selector(text: &str) -> Option<Selector> {
     text.chars().all(is_plain).then(|| parts().collect())
 }
 
-/// Whether a selector matches the last of `elements`, which are nested in each other.
+/// Returns whether a selector matches the last of `elements`. The preceding elements are its ancestors.
 fn is_met(selector: &Selector, elements: &[Element]) -> bool {
     let fits = |(name, classes): &(String, Vec<String>), (tag, has): &Element| {
         (name.is_empty() || name == tag) && classes.iter().all(|class| has.contains(class))
@@ -196,7 +196,8 @@ fn is_met(selector: &Selector, elements: &[Element]) -> bool {
     fits(last, innermost) && around.iter().rev().all(|part| outer.any(|element| fits(part, element)))
 }
 
-/// A declaration as those of [`PROPERTIES`]; `font` becomes three of them.
+/// Converts a declaration to [`SUPPORTED_PROPERTIES`]. Expands `font` into three properties, keeps CSS variables
+/// and drops unsupported properties.
 fn longhand(name: &str, value: &str) -> Vec<(String, String)> {
     let name = name.rsplit("*/").next().unwrap_or(name).trim();
     if name.starts_with("--") || PROPERTIES.contains(&name) {

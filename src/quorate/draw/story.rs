@@ -1,4 +1,4 @@
-//! Draws a story with its sentences, as a looping animation or as a grid of panels.
+//! Draws a story and its captions, as a looping animation or as a grid of panels.
 //!
 //! The loop shows each step for as long as it takes to read. It skips the time between two steps, except for the last
 //! messages that lead to the next one. Its size therefore depends on the story, and not on the length of the run.
@@ -13,11 +13,11 @@ use crate::scenario::{Scenario, Task, View};
 use crate::sim::{Cluster, Moment};
 use crate::tell::{Stop, Tale, approach, poster, reading_ms};
 
-/// The number of message delays that are played before a step: a request and its reply.
+/// The number of message hops to animate before each story step, which covers a request and its reply.
 const HOPS: usize = 2;
-/// The playing time of one message delay. All hops end before the shortest sentence is read.
+/// The playback time of one message delay. All hops finish within the reading time of the shortest caption.
 const HOP: Span = Span::ms(600);
-/// The shortest time for which a step is shown, in ms.
+/// The minimum time for which the animation shows a story step, in ms.
 const STEP_MS_MIN: f64 = 2_200.0;
 /// The smallest width of a panel, the height of its diagram, and the gap between panels, in pixels.
 const PANEL_WIDTH_MIN: f64 = 340.0;
@@ -35,7 +35,8 @@ struct Step {
     explanation: String,
 }
 
-/// The steps that a finished run reaches, except goals, which an image cannot offer. `None` if there are none.
+/// Returns the story steps that a finished run reaches, or `None` if there are none. Goals are skipped because an
+/// image is not interactive.
 fn steps(scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Vec<Step>> {
     let names = scenario.names(lang);
     let step = |stop: &Stop| {
@@ -69,7 +70,7 @@ fn transcript(steps: &[Step]) -> String {
     texts.map(String::as_str).filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n")
 }
 
-/// The periods after `since` in which the last messages before a stop are in flight, earliest first.
+/// Returns the periods after `since` in which the last messages before a narration step are in flight, earliest first.
 fn hops(run: &dyn Cluster, since: Time, mut stop: Stop) -> Vec<(Time, Time)> {
     let mut hops = Vec::new();
     while hops.len() < HOPS {
@@ -77,14 +78,14 @@ fn hops(run: &dyn Cluster, since: Time, mut stop: Stop) -> Vec<(Time, Time)> {
         let before = Stop { event: stop.event.saturating_sub(1), ..stop };
         let starts = [approach(run, &stop).max(since), approach(run, &before)];
         let Some(at) = starts.into_iter().find(|at| since <= *at && *at + Span(1) < stop.at) else { break };
-        // The diagram holds back messages at the very moment at which they are sent.
+        // Start 1 µs later, because the diagram hides messages at the instant at which they are sent.
         hops.insert(0, (at + Span(1), stop.at));
         stop = Stop { at, event: run.trace().events_until(at), ..stop };
     }
     hops
 }
 
-/// What the loop shows from a time on: the layers below the messages, the messages, the nodes, and the layers above.
+/// A start time and the layers shown from then on: the background, the messages, the nodes and the foreground.
 type Cut = (Time, [Vec<Shape>; 4]);
 
 fn cut(start: Time, stage: &Stage, messages: Vec<Shape>) -> Cut {
@@ -94,7 +95,7 @@ fn cut(start: Time, stage: &Stage, messages: Vec<Shape>) -> Cut {
     (start, layers.map(|shapes| shapes.into_iter().map(|shape| drawing.scaled(vec![shape])).collect()))
 }
 
-/// Joins the cuts. Each shape is written once, however many cuts contain it.
+/// Combines keyframes into an animation. Each shape is written once, however many keyframes contain it.
 fn spliced(cuts: &[Cut], film: &mut Film) -> Shape {
     let mut shapes = Vec::new();
     for layer in 0..4 {
@@ -113,8 +114,8 @@ fn reading_time(text: &str) -> Span {
 }
 
 impl Picture {
-    /// Draws the story of a finished run as a loop. Viewers without motion see the step that posters show. `None` if the
-    /// run reaches no step.
+    /// Draws the story of a finished run as a looping animation. Viewers who prefer reduced motion see the poster's
+    /// step. Returns `None` if the run reaches no step.
     pub(crate) fn story(&self, scenario: &Scenario, run: &mut dyn Cluster) -> Option<String> {
         let steps = steps(scenario, run, self.lang)?;
         let mut starts = vec![Time(0)];
@@ -158,7 +159,7 @@ impl Picture {
         ))
     }
 
-    /// The progress bar and the sentences of a loop, and the height of the whole image.
+    /// Draws the animation's progress bar and captions. Also returns the height of the whole image.
     fn captions(&self, steps: &[Step], starts: &[Time], film: &mut Film) -> (Shape, f64) {
         let (top, size) = (self.height() + 10.0, self.zoom() * if self.is_upright() { 16.0 } else { 19.0 });
         let pitch = (self.width * 0.8 / steps.len() as f64).min(28.0);

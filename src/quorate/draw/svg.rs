@@ -1,4 +1,4 @@
-//! Writes shapes and strokes as an SVG file, in the page's colours.
+//! Writes shapes and pen strokes as an SVG file, in the playground's colours.
 
 use super::pen::{Colour, Letters, Line, Pen};
 use super::picture::DESK;
@@ -10,18 +10,17 @@ use std::f64::consts::TAU;
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-/// The colours of a picture.
+/// The colour scheme of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
     /// Dark on light.
     Light,
     /// Light on dark.
     Dark,
-    /// Light or dark, by the viewer's preference.
+    /// Light or dark, depending on the viewer's preference.
     Auto,
 }
 
-/// The font of the whole picture.
 const LETTERS: &str = "var(--sans)";
 
 /// A [`Pen`] that collects SVG shapes.
@@ -46,7 +45,7 @@ fn hundredths(value: f64) -> String {
     ((value * 100.0).round() / 100.0).to_string()
 }
 
-/// A colour as its CSS variable, which is replaced together with those of the stylesheet.
+/// Returns the `var(…)` expression for a colour. It is resolved later, along with the stylesheet's variables.
 fn named(colour: Colour) -> String {
     format!("var({})", Colour::NAMES[colour.index()])
 }
@@ -111,7 +110,7 @@ impl Pen for Strokes {
 
     fn write(&mut self, text: &str, (x, y): (f64, f64), letters: Letters) {
         let Letters { size, colour, centred, rimmed } = letters;
-        // Moves the baseline so that the text is centred between lower case and capitals.
+        // Shift the baseline to centre the text vertically, between the heights of lower-case letters and capitals.
         let shape = Shape::words("", (x, y + size * 0.35), text).at([("font-size", size)]);
         let shape = shape.with("font-weight", "600").with("fill", named(colour));
         let shape = if centred { shape.with("text-anchor", "middle") } else { shape };
@@ -127,7 +126,7 @@ impl Pen for Strokes {
     }
 }
 
-/// The path of an arc; `from` and `until` are in turns, clockwise from the top.
+/// Returns the SVG path of an arc. `from` and `until` are fractions of a full turn, clockwise from the top.
 pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
     if until - from > 0.995 {
         let (top, low) = (y - r, y + r);
@@ -141,23 +140,24 @@ pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
     format!("M{:.1} {:.1}A{r:.1} {r:.1} 0 {large} 1 {:.1} {:.1}", start.0, start.1, end.0, end.1)
 }
 
-/// A CSS class of the file: its properties in light colours, and those that differ in dark ones.
+/// The declarations of a generated CSS class, and their overrides for the dark theme.
 type Style = (Vec<(String, String)>, Vec<(String, String)>);
 
-/// Writes shapes with the styles that the page's stylesheets give them.
+/// Serialises shapes to SVG, with the styles from the playground's stylesheets.
 pub(super) struct Writer {
     sheet: Sheet,
     theme: Theme,
     rem: f64,
     around: Vec<Element>,
     variables: Vec<Rc<Values>>,
-    /// The values and variables of each nesting of elements so far. A picture has many shapes of few kinds.
+    /// The styles and variables of each element stack seen so far. Caching helps because an image has many shapes
+    /// of only a few kinds.
     ruled: BTreeMap<Vec<Element>, (Values, Rc<Values>)>,
     styles: Vec<Style>,
-    /// The index of the style for values and variables, with the present size of a `rem`.
+    /// Maps property values and variables to an index in `styles`. It is valid only for the current `rem_px`.
     styled: BTreeMap<(Values, Rc<Values>), usize>,
     out: String,
-    /// The output instead, if the file needs no style sheet.
+    /// The writer that is used instead of `out` if the file needs no stylesheet.
     portable: Option<Portable>,
 }
 
@@ -177,7 +177,7 @@ impl Writer {
         }
     }
 
-    /// Writes a shape, unless it is invisible. A `rem` is this many pixels.
+    /// Writes a top-level shape, unless it is invisible. `rem` is the size of a CSS rem in pixels.
     pub(super) fn put(&mut self, shape: &Shape, rem: f64) {
         self.rem = rem;
         self.styled.clear();
@@ -188,7 +188,8 @@ impl Writer {
         }
     }
 
-    /// A shape with its styles as attributes; `None` if it is not displayed.
+    /// Converts a shape to an element whose attributes include its computed styles. Returns `None` if it is not
+    /// displayed.
     fn computed(&mut self, shape: &Shape) -> Option<Styled> {
         self.around.push((shape.tag, shape.class.split_whitespace().map(str::to_owned).collect()));
         let (mut values, variables) = self.ruled();
@@ -210,7 +211,7 @@ impl Writer {
         let classes = shape.class.split_whitespace().map(str::to_owned).collect();
         self.around.push((shape.tag, classes));
         let (mut values, variables) = self.ruled();
-        // A shape's own attributes count if no rule sets them. Colours may be CSS variables.
+        // A shape's own attributes apply unless a rule overrides them. Colours may be CSS variables.
         let mut plain = String::new();
         for (name, value) in &shape.attributes {
             if value.starts_with("var(") {
@@ -230,7 +231,7 @@ impl Writer {
         self.around.pop();
     }
 
-    /// The values that the rules give to the innermost element, and the variables that it knows.
+    /// Returns the styles that the rules assign to the innermost element, and the CSS variables in scope.
     fn ruled(&mut self) -> (Values, Rc<Values>) {
         if let Some(known) = self.ruled.get(&self.around) {
             return known.clone();
@@ -242,7 +243,7 @@ impl Writer {
         self.ruled.entry(self.around.clone()).or_insert((values, Rc::new(variables))).clone()
     }
 
-    /// The index of the style that gives these values to the innermost element.
+    /// Returns the index of the style that gives the innermost element these values, adding the style if it is new.
     fn style(&mut self, values: Values) -> usize {
         let key = (values, self.variables.last().cloned().unwrap_or_default());
         if let Some(place) = self.styled.get(&key) {
@@ -296,7 +297,7 @@ impl Writer {
         }
     }
 
-    /// The CSS rules, which only apply within `scope`, and the SVG elements.
+    /// Returns the CSS rules, restricted to the selector `scope`, and the SVG elements.
     pub(super) fn finish(self, scope: &str) -> (String, String) {
         if let Some(portable) = self.portable {
             return (String::new(), portable.out);
@@ -339,7 +340,7 @@ fn is_seen(shape: &Shape, values: &Values) -> bool {
     value("display") != Some("none") && is_drawn
 }
 
-/// Escapes a text for XML. Controls, marks of direction, and characters that XML does not allow are removed.
+/// Escapes text for XML. Removes control characters, bidirectional marks and characters that XML does not allow.
 #[must_use]
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());

@@ -1,7 +1,7 @@
-//! Computes the outcome bar of a figure, in slices.
+//! Incrementally computes a figure's outcome bar, which shows the run's outcome for each value of the figure's control.
 //!
-//! Every value of a short list is run. In a long range, [`RangeSearch`] finds the values at which the outcome changes, and the
-//! borders between different statements are then bisected.
+//! If the control has few values, each one is simulated. For a long range, [`RangeSearch`] finds the values at
+//! which the outcome changes, and the boundaries between different statements are then found by bisection.
 
 use super::control::LISTED_MAX;
 use super::{Field, Figure};
@@ -12,36 +12,36 @@ use crate::sweep::RangeSearch;
 use crate::verdict::Service;
 use std::ops::Range;
 
-/// The work between two returns of [`BarSearch::advance`], in the unit of [`Cluster::advance`].
+/// The work per call to [`OutcomeBarSearch::advance`], in the unit of [`Cluster::advance`].
 const SLICE: u32 = 32;
-/// The values of a long range that are tried before borders are sought.
+/// The number of values to try in a long range before bisecting the boundaries.
 const TRIES: usize = 400;
 
-/// Neighbouring values whose statements have the same label.
+/// A segment of the outcome bar, covering adjacent values whose outcomes have the same label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct BarRange {
-    /// The indices of the values.
+    /// The indices of the control's values that this segment of the outcome bar covers.
     pub indices: Range<usize>,
     /// The outcome in a few words.
     pub label: Words,
-    /// The CSS class for its colour.
+    /// The CSS class for the segment's colour.
     pub tone: &'static str,
 }
 
-/// The computation of an outcome bar.
+/// An incremental computation of a figure's outcome bar.
 pub struct BarSearch<'a> {
     figure: &'a Figure,
     coarse: Option<RangeSearch>,
-    /// The indices that are still to be run.
+    /// The indices of the control's values that have yet to be simulated.
     planned: Vec<usize>,
     running: Option<(usize, Scenario, Box<dyn Cluster>)>,
-    /// The ranges that are known, in order.
+    /// The segments of the outcome bar that have been determined so far, in order.
     found: Vec<BarRange>,
 }
 
 impl<'a> BarSearch<'a> {
-    /// Begins the computation.
+    /// Starts computing the outcome bar of `figure`.
     #[must_use]
     pub fn new(figure: &'a Figure) -> Self {
         let coarse = figure.control().filter(|control| control.count() > LISTED_MAX).and_then(|control| {
@@ -53,7 +53,7 @@ impl<'a> BarSearch<'a> {
         Self { figure, coarse, planned: (0..count).collect(), running: None, found: Vec::new() }
     }
 
-    /// Computes a little, and returns the ranges when they cover all values.
+    /// Performs one slice of work. Returns the ranges once they cover all values.
     pub fn advance(&mut self) -> Option<Vec<BarRange>> {
         if let Some(mut coarse) = self.coarse.take() {
             if coarse.advance() { self.coarse = Some(coarse) } else { self.plan(&coarse) }
@@ -78,7 +78,8 @@ impl<'a> BarSearch<'a> {
         None
     }
 
-    /// The ranges with the writer's labels. A label that covers several outcomes has the colour of the worst.
+    /// Returns the ranges with the author's labels applied. A label that covers several outcomes gets the colour of
+    /// the worst.
     fn captioned(&self) -> Vec<BarRange> {
         let mut ranges: Vec<BarRange> = Vec::new();
         for range in &self.found {
@@ -102,7 +103,8 @@ impl<'a> BarSearch<'a> {
         ranges
     }
 
-    /// Plans a run at both ends of each range of the coarse search.
+    /// Queues the first and last value of each range that the coarse search found, so that their outcomes are
+    /// simulated.
     fn plan(&mut self, coarse: &RangeSearch) {
         let Some(control) = self.figure.control() else { return };
         let first = control.number(0).unwrap_or(0.0) as u64;
@@ -117,7 +119,7 @@ impl<'a> BarSearch<'a> {
         }
     }
 
-    /// Joins equal neighbours, and returns an index between two that differ.
+    /// Merges adjacent equal ranges, and returns an untested index halfway between two ranges that differ.
     fn border(&mut self) -> Option<usize> {
         self.found.dedup_by(|next, last| {
             let is_same = (&next.label, next.tone) == (&last.label, last.tone);

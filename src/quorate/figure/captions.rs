@@ -1,4 +1,4 @@
-//! Matches the writer's captions with the values of a figure's control, and checks their claims.
+//! Matches the author's captions to the values of a figure's control, and checks their claims.
 
 use super::control::{Control, plain};
 use super::field::as_switch;
@@ -9,10 +9,10 @@ use crate::scenario::{FigureCaption, Words, as_ms, clipped, parse_ms, words};
 use crate::scenario::{Kept, Scenario, replay};
 use serde_json::Value;
 
-/// The most names that fit side by side on a phone.
+/// The maximum number of choice buttons, which is as many as fit side by side on a phone.
 const CHOICES_MAX: usize = 6;
 
-/// For each value of a control, the index of its caption. A figure without a control has one value.
+/// Returns the index of the caption for each value of a control. A figure without a control has one value.
 pub(super) fn assign(
     captions: &[FigureCaption],
     control: Option<&Control>,
@@ -64,7 +64,8 @@ pub(super) fn assign(
     Ok(owners)
 }
 
-/// The values and ranges that a caption lists. A list may itself be one of `all` values, such as a range of timeouts.
+/// Splits a caption's `values` into individual values and ranges. An array is not split if it is itself in `all`,
+/// as a timeout range can be.
 fn items(values: &Value, all: &[Value]) -> Vec<Value> {
     if let Some(text) = values.as_str() {
         return text.split(',').map(|item| item.trim().into()).collect();
@@ -72,7 +73,7 @@ fn items(values: &Value, all: &[Value]) -> Vec<Value> {
     values.as_array().filter(|_| !all.contains(values)).cloned().unwrap_or_else(|| vec![values.clone()])
 }
 
-/// The indices of the values that equal an item, or lie in its range.
+/// Returns the indices of the values that equal `item` or lie within its range.
 fn indices(item: &Value, all: &[Value]) -> Vec<usize> {
     let text = plain(item);
     let (from, to) = text.split_once("..").unwrap_or((&text, &text));
@@ -93,14 +94,14 @@ impl Figure {
         Words::each(|lang| self.written.names(lang).authored(text.get(lang)))
     }
 
-    /// The writer's label for the value with an index.
+    /// Returns the author's label for the value at `index`, if any.
     pub(super) fn label(&self, index: usize) -> Option<Words> {
         self.caption(index)
             .filter(|caption| caption.label != Words::default())
             .map(|caption| self.authored(&caption.label))
     }
 
-    /// The statement about the value with an index, in the writer's words where there are any.
+    /// Overrides a statement with the author's sentence and label for the value at `index`, where these exist.
     #[must_use]
     pub fn captioned(&self, index: usize, statement: Statement) -> Statement {
         let say = self.caption(index).and_then(|caption| caption.say.as_ref());
@@ -111,7 +112,8 @@ impl Figure {
         }
     }
 
-    /// Whether any value has a sentence, or a story supplies some during playback.
+    /// Returns whether the figure ever shows a sentence below its diagram, either for a value of its control or
+    /// from a story during playback.
     #[must_use]
     pub fn has_sentences(&self) -> bool {
         !self.written.story.is_empty()
@@ -123,7 +125,7 @@ impl Figure {
         self.caption(index).map(|caption| &caption.name).filter(|name| **name != Words::default())
     }
 
-    /// The text of the value with an index, as the control shows it.
+    /// Returns the text that the control shows for the value at `index`.
     #[must_use]
     pub fn value_text(&self, index: usize, lang: Lang) -> String {
         let Some(control) = self.control() else { return String::new() };
@@ -134,7 +136,7 @@ impl Figure {
         }
     }
 
-    /// Whether the values of its control are a few names, which a row of buttons shows better than a slider.
+    /// Returns whether the control has only a few named values, which suit a row of buttons better than a slider.
     #[must_use]
     pub fn has_choices(&self) -> bool {
         self.control().filter(|control| control.count() <= CHOICES_MAX).is_some_and(|control| {
@@ -149,8 +151,8 @@ impl Figure {
             .is_some_and(|caption| caption.claims.iter().any(|claim| claim.counts(violation)))
     }
 
-    /// Checks the claims of each caption at all of its values. Each result comes with the claim's field, and is about the
-    /// first value at which the claim is false.
+    /// Checks each caption's claims for all of the caption's values. Returns each claim's field path and result. A
+    /// failure reports the first value for which the claim is false.
     #[cfg(feature = "cli")]
     pub(crate) fn check_claims(&self) -> Vec<(Option<String>, Kept)> {
         let mut all = Vec::new();

@@ -6,20 +6,23 @@ use crate::scenario::{Parameter, Refusal, Scenario, Words, as_ms, clipped, from_
 use crate::sweep::Axis;
 use serde_json::Value;
 
-/// The most values that are all checked and run. Only a range of consecutive whole numbers may have more.
+/// The maximum number of values that are validated and simulated individually. Only a range of consecutive integers
+/// may have more.
 pub(super) const LISTED_MAX: usize = 250;
-/// The most steps of a range that [`vary_of`] suggests.
+/// The maximum width of the range of values that is suggested for a figure's `vary` attribute.
 const SUGGESTED_STEPS: u64 = 10_000;
 
-/// A field with its values.
+/// A figure's control, which consists of a scenario field and the values that the reader can choose.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Control {
-    /// The field.
+    /// The scenario field that the control changes.
     pub field: Field,
-    /// Its name, with the IDs of nodes; empty for a parameter, which the page names.
+    /// The control's label, which refers to nodes by ID. It is empty for a parameter, because the playground labels
+    /// those.
     pub name: Words,
-    /// The parameter's units in one unit of the document: 1,000 for times, and otherwise 1.
+    /// The factor that converts the document's units to the parameter's units. It is 1,000 for times (ms to µs) and
+    /// 1 otherwise.
     pub(super) unit: u64,
     pub(super) initial: usize,
     pub(super) axis: Axis,
@@ -67,7 +70,7 @@ impl Control {
                 count
             ));
         }
-        // The valid numbers of a field have no gaps, so the ends of a long range decide.
+        // A field's valid numbers are contiguous, so it is enough to check both ends of a long range.
         for index in (0..count).filter(|index| count <= LISTED_MAX || [0, count - 1].contains(index)) {
             let end = scenario.duration.as_ms();
             let why = match self.scenario(index) {
@@ -82,7 +85,8 @@ impl Control {
         Ok(())
     }
 
-    /// The index of the value that is nearest to a scenario's `own` number, or else of the one that changes nothing.
+    /// Returns the index of the value nearest to `own`, the field's current number in the scenario. For non-numeric
+    /// values, returns the index of the value that leaves the scenario unchanged.
     fn nearest(&self, own: Option<u64>, scenario: &Scenario) -> usize {
         let is_same = |other: Scenario| {
             other.settings.has_values_of(&scenario.settings)
@@ -96,24 +100,24 @@ impl Control {
         (0..self.count()).min_by_key(distance).unwrap_or(0)
     }
 
-    /// The number of values.
+    /// Returns the number of values that the control offers.
     #[must_use]
     pub const fn count(&self) -> usize {
         self.axis.values.len()
     }
 
-    /// A value as the writer has given it.
+    /// Returns the value at `index` as the figure's author wrote it.
     #[must_use]
     pub fn value(&self, index: usize) -> String {
         plain(&self.axis.values[index])
     }
 
-    /// Whether its values are names, which have no order.
+    /// Returns whether the control's values are names, which have no order.
     pub(super) fn has_names(&self) -> bool {
         self.axis.values.iter().any(|value| value.is_string() && as_ms(value).is_none())
     }
 
-    /// A value for the reader, with its unit.
+    /// Formats the value at `index` for display, with its unit.
     pub(super) fn text(&self, index: usize, lang: Lang) -> String {
         let text = match &self.axis.values[index] {
             Value::Bool(true) => said!(lang, "on"),
@@ -146,7 +150,7 @@ fn sentence(refusal: &Refusal) -> Words {
     Words::each(|lang| refusal.sentence(lang))
 }
 
-/// A value without quotation marks.
+/// Formats a JSON value, omitting the quotation marks around a string.
 pub(super) fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
@@ -155,7 +159,7 @@ fn invalid(path: &str, value: &Value, why: Words) -> Words {
     words!("`vary` cannot set `{path}` to {value}. {why}", path, value = clipped(&plain(value)), why)
 }
 
-/// Suggests the attribute `vary` for a parameter; `None` if it cannot be the control of a figure.
+/// Suggests a `vary` attribute for a parameter. Returns `None` if a figure's control cannot vary that parameter.
 #[must_use]
 pub fn vary_of(scenario: &Scenario, parameter: Parameter) -> Option<String> {
     let first = |index: usize| scenario.together(index).start;
@@ -175,7 +179,7 @@ pub fn vary_of(scenario: &Scenario, parameter: Parameter) -> Option<String> {
         Some(SettingKind::Choice { options, .. }) => {
             vec![options.iter().map(|option| option.id).collect::<Vec<_>>().join(",")]
         }
-        // Some nodes must keep a vote.
+        // The second range skips the lowest value, because some nodes must keep at least one vote.
         _ => vec![format!("{least}..{most}"), format!("{}..{most}", least + 1)],
     };
     let mut candidates = candidates.into_iter().map(|values| format!("{path}={values}"));

@@ -25,22 +25,23 @@ pub enum Field {
     Delay,
     /// The first leader.
     Leader,
-    /// Whether a fault happens.
+    /// Whether the fault with this index in the scenario's `faults` is enabled.
     FaultSwitch(usize),
-    /// The node or site that a fault of this kind hits.
+    /// The node or site that a fault affects. Holds the fault's index in `faults` and its kind: `crash`, `pause` or
+    /// `partition`.
     Victim(usize, &'static str),
-    /// Whether the protocol has this flaw.
+    /// Whether the named flaw is enabled.
     FlawSwitch(&'static str),
-    /// The only flaw of the protocol.
+    /// Which single flaw is enabled, if any.
     Flaw,
 }
 
-/// A field of a particular scenario.
+/// The field that a figure varies, with its label and current value in a particular scenario.
 pub(super) struct Located {
     pub field: Field,
-    /// Its name for the reader; empty for a parameter, which the page names.
+    /// The field's label. It is empty for a parameter, because the playground labels those.
     pub name: Words,
-    /// Its value, if that is a number. Times are in µs.
+    /// The field's value in the scenario, if it is a number. Times are in µs.
     pub own: Option<u64>,
 }
 
@@ -49,13 +50,13 @@ pub(super) fn as_switch(value: &Value) -> Option<bool> {
     value.as_bool().or_else(|| ["off", "on"].iter().position(|word| value == word).map(|index| index == 1))
 }
 
-/// The index in a path such as `faults[2].from`, and what follows it.
+/// Splits a path such as `faults[2].from` into the index and the remainder.
 fn item<'a>(path: &'a str, list: &str) -> Option<(usize, &'a str)> {
     let (index, rest) = path.strip_prefix(list)?.strip_prefix('[')?.split_once(']')?;
     Some((index.parse().ok()?, rest))
 }
 
-/// Looks up the field of an axis in a scenario, whose `document` is given too.
+/// Looks up the field that `axis` refers to. `document` is the scenario as JSON.
 pub(super) fn locate(axis: &Axis, scenario: &Scenario, document: &Value) -> Result<Located, Words> {
     let path = axis.path.as_str();
     let of_parameter = || {
@@ -80,7 +81,7 @@ pub(super) fn locate(axis: &Axis, scenario: &Scenario, document: &Value) -> Resu
     Ok(Located { field, name, own })
 }
 
-/// The kind of a fault in a document, if the reader can choose whom it hits.
+/// Returns a fault's kind, if it is a kind whose target the reader can choose.
 fn victim_kind(fault: &Value) -> Option<&'static str> {
     ["crash", "pause", "partition"].into_iter().find(|kind| fault.get(kind).is_some())
 }
@@ -152,7 +153,7 @@ fn of_action(path: &str, scenario: &Scenario) -> Option<Located> {
     Some(Located { field: Field::ActionTime, name: words!("Time of the action"), own: Some(time.0) })
 }
 
-/// Refuses an unknown path with the paths of its kind.
+/// Returns the error message for an unknown path, which lists the valid paths of the same kind.
 fn unknown(path: &str, scenario: &Scenario, document: &Value) -> Words {
     let mut known = Vec::from_iter(Parameter::all(scenario).into_iter().map(|(path, _)| path));
     for (index, fault) in document["faults"].as_array().into_iter().flatten().enumerate() {
@@ -185,25 +186,26 @@ impl Field {
         if let Self::Parameter(parameter) = self { kind(parameter, scenario) } else { None }
     }
 
-    /// Whether it is either on or off.
+    /// Returns whether the field is an on/off switch.
     pub(super) fn is_switch(self, scenario: &Scenario) -> bool {
         matches!(self, Self::FaultSwitch(_) | Self::FlawSwitch(_))
             || matches!(self.setting(scenario), Some(SettingKind::Switch { .. }))
     }
 
-    /// Whether it is a point in time.
+    /// Returns whether the field is a point in time.
     pub(super) fn is_moment(self) -> bool {
         self == Self::ActionTime || matches!(self, Self::Parameter(parameter) if parameter.fault().is_some())
     }
 
-    /// Its units in one unit of the document: 1,000 for times, and otherwise 1.
+    /// Returns the factor that converts the field's JSON value to its internal unit. This is 1,000 for times (ms to
+    /// µs), and otherwise 1.
     pub(super) fn unit(self, scenario: &Scenario) -> u64 {
         let is_span =
             matches!(self.setting(scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
         if is_span || self.is_moment() || self == Self::Delay { MICROS_PER_MS } else { 1 }
     }
 
-    /// Writes one of the values of its axis into a document.
+    /// Sets this field in a scenario document to one of the axis's values.
     pub(super) fn set(self, axis: &Axis, document: &mut Value, value: &Value) -> Result<(), Refusal> {
         match self {
             Self::FaultSwitch(index) => document["faults"][index]["enabled"] = value.clone(),

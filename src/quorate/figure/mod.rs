@@ -1,7 +1,8 @@
 //! Figures for documentation: a scenario with one field that the reader can change.
 //!
-//! The field and its values are written as for a sweep. Each value gives a scenario, whose run is summed up in a
-//! [`Statement`]. [`BarSearch`] joins the values with the same kind of statement into the ranges of the outcome bar.
+//! The field and its values use the same syntax as a sweep. Each value produces a scenario, whose run is summarised
+//! in an [`OutcomeStatement`]. [`OutcomeBarSearch`] merges values with the same kind of statement into the ranges
+//! of the outcome bar.
 //!
 //! | View | Source of the picture |
 //! |---|---|
@@ -29,15 +30,16 @@ use crate::model::Time;
 use crate::scenario::{Parameter, Scenario, View, Words, words};
 use crate::sim::Cluster;
 
-/// A scenario, and the control that changes it.
+/// An interactive figure for documentation, made of a scenario and an optional control with which the reader
+/// changes one of its fields.
 #[derive(Clone, Debug)]
 pub struct Figure {
     written: Scenario,
     control: Option<Control>,
-    /// For each value, the index of its caption.
+    /// For each value of the figure's control, the index of its caption in the scenario's `captions`, if it has one.
     caption_of: Vec<Option<usize>>,
     view: View,
-    /// The moment that the writer has asked for.
+    /// The time that the author asked the figure to show.
     moment: Option<Time>,
 }
 
@@ -45,8 +47,8 @@ impl Figure {
     /// Makes a figure from the attribute `vary`, which is `none` or a field with its values.
     ///
     /// # Errors
-    /// A sentence that says why the field cannot be varied, which value does not give a valid scenario, or which caption
-    /// does not fit the values.
+    /// Returns a message if the field cannot be varied, a value gives an invalid scenario, or a caption does not
+    /// match the values.
     pub fn new(scenario: &Scenario, vary: &str, view: View) -> Result<Self, Words> {
         if scenario.beside.is_some() {
             return Err(words!("A figure shows one run, so its scenario must not have `beside`."));
@@ -57,32 +59,33 @@ impl Figure {
         Ok(Self { written, control, caption_of, view, moment: None })
     }
 
-    /// Its control, unless `vary` is `none`.
+    /// Returns the figure's control, or `None` if `vary` is `none`.
     #[must_use]
     pub const fn control(&self) -> Option<&Control> {
         self.control.as_ref()
     }
 
-    /// The view of its diagram.
+    /// Returns the kind of diagram that the figure shows.
     #[must_use]
     pub const fn view(&self) -> View {
         self.view
     }
 
-    /// Whether it is about the overlap of two quorums, and not about the nodes that may crash.
+    /// Returns whether the figure illustrates the overlap of two quorums instead of crash tolerance.
     #[must_use]
     pub fn shows_overlap(&self) -> bool {
         self.control()
             .is_some_and(|control| matches!(control.field, Field::Parameter(Parameter::Threshold(_))))
     }
 
-    /// The index of the value that is nearest to the scenario's own.
+    /// Returns the index of the control's value that is closest to the value in the base scenario.
     #[must_use]
     pub fn initial(&self) -> usize {
         self.control().map_or(0, |control| control.initial)
     }
 
-    /// The scenario for the value with an index. Only the scenario as it was written keeps what is said about it.
+    /// Returns the scenario for the value at `index`. The author's texts and claims are kept only if the value
+    /// leaves the scenario unchanged.
     #[must_use]
     pub fn scenario(&self, index: usize) -> Scenario {
         let changed = self.control().and_then(|control| control.scenario(index).ok());
@@ -102,7 +105,7 @@ impl Figure {
         })
     }
 
-    /// Sums up the finished run of one of its scenarios.
+    /// Summarises the finished run of one of the figure's scenarios.
     #[must_use]
     pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {
         let varies_votes = self.control().is_some_and(|control| {

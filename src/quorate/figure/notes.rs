@@ -8,10 +8,10 @@ use crate::view::sequence::NotePlace;
 use std::cell::LazyCell;
 
 impl Figure {
-    /// The notes of a finished run of one of its scenarios, each with the index of its story step.
+    /// Returns the notes for a finished run of one of the figure's scenarios, each with the index of its story step.
     ///
-    /// Nothing ties a sentence at a fixed time to what happens. It is therefore kept only if the run agrees with the
-    /// written one until then.
+    /// A note at a fixed time is not linked to any event, so it is kept only if the run matches the base scenario's
+    /// run up to that time.
     pub(crate) fn notes(&self, run: &dyn Cluster) -> Vec<(usize, &Words, NotePlace)> {
         let written = LazyCell::new(|| self.written.short_run().0);
         let note = |index: usize| {
@@ -22,8 +22,8 @@ impl Figure {
         (0..self.written.story.len()).filter_map(note).collect()
     }
 
-    /// The scenario whose story is to be checked. A note that appears only at other values has no cue there, because the
-    /// written run does not reach it.
+    /// Returns the scenario whose story should be verified. Notes that appear only for other values have their
+    /// triggers removed, because the base run never reaches them.
     #[doc(hidden)]
     #[must_use]
     pub fn to_check(&self) -> Scenario {

@@ -1,4 +1,4 @@
-//! What a Quorums figure says about the nodes that are down, or about the two groups that the reader has picked.
+//! Captions for a Quorums figure, which describe the nodes that are down or the two groups that the reader has picked.
 
 use super::{Figure, Statement};
 use crate::explain::{self, Tone};
@@ -11,10 +11,10 @@ use crate::view::scene::survivors::{self, Survivors};
 use crate::view::scene::wording::Wording;
 use crate::view::scene::{has_one_threshold, picked_groups};
 
-/// The events that are simulated at a time on the way to a figure's moment.
+/// The number of events to simulate per call while advancing to the figure's time.
 const STRIDE: u32 = 256;
 
-/// The moment of a run that a Quorums figure draws.
+/// The point in a run that a Quorums figure shows.
 #[doc(hidden)]
 #[non_exhaustive]
 pub struct QuorumPicture<'a> {
@@ -24,24 +24,25 @@ pub struct QuorumPicture<'a> {
 }
 
 impl<'a> QuorumPicture<'a> {
-    /// The picture of a run that was moved to a frame.
+    /// Creates the picture for a run that is positioned at `frame`.
     #[must_use]
     pub fn new(scenario: &'a Scenario, run: &'a dyn Cluster, frame: &'a Frame) -> Self {
         Self { scenario, run, frame }
     }
 
-    /// The nodes that are down after the reader has toggled some.
+    /// Returns the nodes that are down after the reader's toggles are applied.
     #[must_use]
     pub fn down(&self, toggled: NodeSet) -> NodeSet {
         survivors::down(self.frame, toggled)
     }
 
-    /// Says for which phases the other nodes are enough; `None` if the run does not depend on quorums.
+    /// Describes the phases for which the surviving nodes form a quorum. Returns `None` if the run does not depend
+    /// on quorums.
     #[must_use]
     pub fn survivors(&self, toggled: NodeSet) -> Option<Statement> {
         let (layout, down) = (self.scenario.layout(), self.down(toggled));
         let all = Survivors::of(&Wording::new(self.run, &layout, Lang::En), self.frame, down);
-        // Of several shards, the worst one is reported.
+        // If there are several shards, report the worst one.
         let left = all
             .iter()
             .min_by_key(|left| (left.rivals.is_none(), left.phases().count(), left.connected.len()))?;
@@ -73,7 +74,8 @@ impl<'a> QuorumPicture<'a> {
         })
     }
 
-    /// Whether the scenario's Byzantine nodes, or any one node, have all the votes that two quorums must share.
+    /// Returns whether the scenario's Byzantine nodes, or any single node, hold enough votes to be the only overlap
+    /// between two quorums.
     fn can_fork(&self) -> bool {
         let (spec, Scenario { weights, thresholds, twins, quorums, .. }) = (self.run.spec(), self.scenario);
         let votes = weights.iter().copied().map(u32::from);
@@ -107,7 +109,7 @@ impl<'a> QuorumPicture<'a> {
         }
     }
 
-    /// The tone, the label and the clause for the phases that have a quorum.
+    /// Returns the tone, label and clause that describe for which phases the surviving nodes form a quorum.
     fn verdict(&self, left: &Survivors) -> (Tone, Words, Words) {
         let (rule, enough) = (&left.rule, Vec::from_iter(left.phases()));
         if has_one_threshold(rule) || self.run.spec().phases.len() < rule.phases() {
@@ -117,7 +119,7 @@ impl<'a> QuorumPicture<'a> {
                 false => (Tone::Good, words!("quorum"), words!("enough for a quorum ({needed})", needed)),
             };
         }
-        // One number cannot explain a custom or joint rule.
+        // A single threshold cannot describe a custom or joint quorum rule.
         let is_counted = rule.next().is_none() && (0..rule.phases()).all(|phase| rule.other(phase).is_none());
         let list = |is_enough: bool, has_numbers: bool| {
             let phases = (0..rule.phases()).filter(|phase| enough.contains(phase) == is_enough);
@@ -153,7 +155,8 @@ impl<'a> QuorumPicture<'a> {
         Words::each(|lang| names::within(name.get(lang).split(['(', '（']).next().unwrap_or_default().trim()))
     }
 
-    /// Says whether the reader's two groups are quorums, and what they share; `None` if there are none to pick.
+    /// Describes whether the reader's two groups are quorums and which nodes they share. Returns `None` if there
+    /// are no groups to pick.
     #[must_use]
     pub fn groups(&self, toggled: [NodeSet; 2]) -> Option<Statement> {
         let layout = self.scenario.layout();
@@ -202,7 +205,7 @@ fn listed(nodes: NodeSet) -> Words {
 }
 
 impl Figure {
-    /// Sets the moment that the writer has asked for, whose faults a Quorums figure draws and counts.
+    /// Sets the time to show. A Quorums figure draws and counts the faults that are active at that time.
     #[doc(hidden)]
     #[must_use]
     pub fn with_moment(self, moment: Option<Time>) -> Self {
@@ -216,7 +219,7 @@ impl Figure {
         self.moment
     }
 
-    /// In a Quorums figure with faults, replaces the statement about the run with one about the picture.
+    /// For a Quorums figure with faults, replaces the statement about the run with one about the displayed state.
     pub(super) fn about_picture(
         &self,
         scenario: &Scenario,
@@ -232,7 +235,7 @@ impl Figure {
             .or_else(|| Some(Peak::of(run, &summary)?.at))
             .unwrap_or(of_run.at)
             .min(run.computed());
-        // The caller's run may be on show, so it cannot be moved.
+        // Seek in a copy, because the caller's run may be on screen.
         let (mut copy, mut frame) = (scenario.run(), Frame::default());
         while copy.computed() <= at && copy.advance(STRIDE) == Progress::Running {}
         copy.seek(Moment::Time(at));
@@ -240,7 +243,7 @@ impl Figure {
         let Some(drawn) = QuorumPicture::new(scenario, &*copy, &frame).survivors(NodeSet::EMPTY) else {
             return of_run;
         };
-        // Enough votes must not hide a failure that has another cause.
+        // Having a quorum must not hide a failure that has another cause.
         let is_out = summary.outages.iter().any(|outage| outage.covers(at));
         let is_explained = match Outcome::of(run) {
             Outcome::Fine => {

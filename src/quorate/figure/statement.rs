@@ -1,4 +1,4 @@
-//! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
+//! Summarises a run in one sentence, based on its [`RunSummary`]. The most severe fact takes priority.
 
 mod timing;
 
@@ -11,7 +11,7 @@ use crate::sim::{Cluster, FaultType, Kind};
 use crate::verdict::{Outcome, Peak, Request, RequestOutcome, RunResult, RunSummary, Service};
 use crate::view::names;
 
-/// The longest evidence of a violation that fits below a diagram on a phone, in characters.
+/// The maximum length of a violation's evidence that fits below a diagram on a phone.
 const WITNESS_MAX: usize = 130;
 
 const GOOD: &str = Tone::Good.class();
@@ -22,22 +22,23 @@ const BAD: &str = Tone::Bad.class();
 /// An open request counts as blocked once it has taken this many times as long as the slowest successful one.
 const OVERDUE_FACTOR: u64 = 2;
 
-/// What a figure says about a run.
+/// A figure's description of a run's outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Statement {
-    /// The outcome in one sentence, with the writer's names.
+    /// The outcome in one sentence, using the author's node names.
     pub sentence: Words,
     /// The kind of outcome in a few words, for the outcome bar.
     pub label: Words,
-    /// The moment that the sentence is about.
+    /// The simulated time of the event or state that the outcome sentence describes.
     pub at: Time,
-    /// The CSS class for its colour.
+    /// The CSS class for the statement's colour.
     pub tone: &'static str,
 }
 
 impl Statement {
-    /// Sums up a finished run. If it `is_about_quorums`, a run without a failure is described by what its quorums tolerate.
+    /// Summarises a finished run. If `is_about_quorums` is set, a run without a failure is described by the faults
+    /// that its quorums tolerate.
     pub(super) fn of(
         figure: &Figure,
         scenario: &Scenario,
@@ -70,7 +71,8 @@ impl Statement {
     }
 }
 
-/// The facts about a run. Each method describes one kind of outcome as a clause, or returns `None` if the run has another.
+/// Builds the statement for a run. Each method describes one kind of outcome as a clause, or returns `None` if it
+/// does not apply.
 struct Run<'a> {
     figure: &'a Figure,
     causes: Brief<'a>,
@@ -132,18 +134,18 @@ impl Run<'_> {
         Statement { sentence, at: found.at, ..hazard }
     }
 
-    /// A statement about the peak of the faults, or about the end of a run without faults.
+    /// Creates a statement about the time at which the faults peak, or about the end of a run without faults.
     fn say(&self, tone: &'static str, label: Words, sentence: Words) -> Statement {
         Statement { sentence, label, at: self.peak.as_ref().map_or(self.summary.end, |peak| peak.at), tone }
     }
 
-    /// The first fact of a kind that has occurred, and its moment.
+    /// Returns the description and time of the first fact that matches `is_wanted` and actually occurred.
     fn occurred(&self, is_wanted: fn(&Fact) -> bool) -> Option<(Words, Time)> {
         let (fact, at) = self.facts.iter().find(|(fact, _)| is_wanted(fact) && fact.kind().is_some())?;
         Some((clause(fact), at.unwrap_or(self.summary.end)))
     }
 
-    /// Quorum rules that allow a violation.
+    /// Describes quorum rules that allow a violation.
     fn hazard(&self) -> Option<Statement> {
         let fact = configuration_facts(&self.summary.configuration).into_iter().find(Fact::is_alarming)?;
         let label =
@@ -151,7 +153,7 @@ impl Run<'_> {
         Some(self.say(BAD, label, clause(&fact)))
     }
 
-    /// The size of a quorum, and the failures that it leaves room for.
+    /// Describes the quorum size and how many failures the cluster tolerates.
     fn tolerance(&self, shows_overlap: bool) -> Option<Statement> {
         let configuration = &self.summary.configuration;
         let (crashes, _) =
@@ -194,8 +196,8 @@ impl Run<'_> {
         Some(self.say(if count == 0 { MILD } else { GOOD }, words!("tolerates {count}", count), sentence))
     }
 
-    /// Whether any quorum that is left after some crashes can serve writes: a node that may lead is left too, and no
-    /// coordinator or participant is indispensable.
+    /// Returns whether any quorum that remains after `crashes` crashes can serve writes. This requires that a node
+    /// eligible to lead also remains, and that no coordinator or participant is indispensable.
     fn is_quorum_enough(&self, crashes: u32) -> bool {
         let (scenario, mut servers) = (self.scenario, NodeSet::EMPTY);
         for change in self.cluster.write_paths() {
@@ -213,7 +215,7 @@ impl Run<'_> {
         servers.minus(scenario.arbiters).len() > crashes as usize
     }
 
-    /// A lost write, a violation, a stale read, or several leaders that accept writes.
+    /// Describes a lost write, a violation, a stale read or a split brain.
     fn failure(&self) -> Option<Statement> {
         let rivals = self.peak.as_ref().filter(|peak| !peak.rivals.is_empty()).map(|peak| {
             words!(
@@ -246,7 +248,7 @@ impl Run<'_> {
         })
     }
 
-    /// Adds the change of leader to a clause about the lost writes, if the same one explains them all.
+    /// Appends the leader change to a clause about lost writes, if the same change explains all of them.
     fn with_cause_of_loss(&self, lost: Words) -> Words {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_lost);
         match [writes.next(), writes.next_back()]
@@ -260,7 +262,7 @@ impl Run<'_> {
         }
     }
 
-    /// An outage that the cluster does not get over while its faults last, or a run without a verdict.
+    /// Describes an outage from which the cluster does not recover while its faults last, or an inconclusive run.
     fn stoppage(&self) -> Option<Statement> {
         let summary = self.summary;
         let tone = if summary.is_stuck() { WARN } else { MILD };
@@ -316,7 +318,7 @@ impl Run<'_> {
             return Some(Statement { sentence, label: words!("leader cannot commit"), at, tone });
         }
         let cause = if outage.end_event.is_some() { outage.cause() } else { cause };
-        // That a leader is missing for ever, or that requests fail, is no reason yet. The round that keeps failing has it.
+        // "No leader" and "requests fail" are only symptoms. Get the cause from the round that keeps failing.
         let is_vague = outage.end_event.is_none()
             && matches!(cause.without_elections(), OutageCause::NoLeader | OutageCause::Other);
         let failure =
@@ -345,7 +347,7 @@ impl Run<'_> {
         Some(Statement { sentence, label, at, tone })
     }
 
-    /// What a protocol without a log has decided.
+    /// Describes the decision of a protocol that has no log.
     fn result(&self) -> Option<Statement> {
         let (result, at) = self.summary.result.as_ref()?;
         if let Some((sentence, at)) = self.causes.expired_lease() {
@@ -379,7 +381,7 @@ impl Run<'_> {
             .unwrap_or(self.summary.end)
     }
 
-    /// The sites that accept writes despite the faults.
+    /// Describes which sites accept writes despite the faults.
     fn sites(&self) -> Option<Statement> {
         let sites = self.peak.as_ref()?.sites(&self.scenario.sites, self.scenario.arbiters);
         let (label, available) = match sites.len() {
@@ -387,7 +389,7 @@ impl Run<'_> {
             count @ 2.. if count == self.scenario.sites.len() => {
                 (words!("all sites"), words!("all sites stay available"))
             }
-            // Below the name of a site that fails, the bare name of another would be confusing.
+            // The label appears below the name of the failed site, where another site's name alone would be confusing.
             _ if self.figure.has_choices() => (words!("available"), clause(&Fact::AvailableSites(sites))),
             _ => (Words::each(|lang| sites.join(lang.marks().list)), clause(&Fact::AvailableSites(sites))),
         };
@@ -401,12 +403,12 @@ impl Run<'_> {
         }
     }
 
-    /// The outcome of the write, if the run has only one.
+    /// Describes the outcome of the write, if the run has exactly one write.
     fn only_write(&self) -> Option<Statement> {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_write());
         let only = writes.next().filter(|_| writes.next().is_none())?;
         let write = Words::each(|lang| explain::request(only, lang));
-        // What only an earlier leader has applied may be gone.
+        // A write that only an earlier leader has applied may have been lost.
         let leader = self.summary.leaders.last().filter(|_| self.summary.shards.len() == 1);
         let decisions = self.cluster.trace().of_kind(Kind::Decide).map(|(_, record)| record);
         let mut decided = decisions
@@ -449,7 +451,8 @@ impl Run<'_> {
         Some(Statement { sentence, label, at: self.summary.end, tone })
     }
 
-    /// A run without requests or outages. Only requests would show the effect of slow or lossy links, or of wrong clocks.
+    /// Describes a run without requests or outages. Availability is not claimed if there are slow links, lossy
+    /// links or clock jumps, because only requests would reveal their effect.
     fn without_requests(&self) -> Statement {
         let needs_requests = self.cluster.faults().iter().any(|fault| {
             matches!(fault.kind, FaultType::Slow { .. } | FaultType::Loss { .. } | FaultType::Jump { .. })
@@ -465,10 +468,11 @@ impl Run<'_> {
         }
     }
 
-    /// Says which requests fail, if any do.
+    /// Describes the requests that fail, or returns `None` if there are none.
     fn failed_requests(&self) -> Option<Words> {
         let summary = self.summary;
-        // A retry during start-up is no failure, and neither is a request that is sent just before the end.
+        // A retry during start-up does not count as a failure, and neither does a request sent just before the run
+        // ends.
         let started = summary.leaders.first().map_or(Time(0), |first| first.from.0);
         let later =
             summary.requests.iter().filter(|one| one.operation.called > started || one.succeeded().is_none());
@@ -488,7 +492,7 @@ impl Run<'_> {
         })
     }
 
-    /// How well the cluster has served its clients.
+    /// Describes how well the cluster served its clients.
     fn service(&self) -> Statement {
         let summary = self.summary;
         if let [.., before, last] = &summary.leaders[..]

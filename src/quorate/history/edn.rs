@@ -1,24 +1,23 @@
-//! Reads EDN, as far as histories use it, and keeps the line of every value.
+//! Parses the subset of EDN that histories use, and tracks line numbers.
 //!
-//! Tags are ignored (`#inst "…"` becomes a text), commas count as spaces, `#_` and comments are skipped.
+//! Tags are ignored, so `#inst "…"` becomes a string. Commas count as whitespace. Comments and `#_` forms are skipped.
 
 use super::error::{BadHistory, quoted};
 use super::value::Value;
 use crate::scenario::words;
 
-/// The greatest nesting depth of values.
 const DEEP: u32 = 32;
 
-/// Reads values one after the other.
+/// A streaming parser for EDN values.
 pub(super) struct Reader<'a> {
     text: &'a str,
-    /// The position in bytes, at the start of a character.
+    /// The current byte offset, which is always on a character boundary.
     at: usize,
     line: u32,
-    /// The closing bracket of the list around the whole history, once that list was opened.
+    /// The expected closing bracket of the list that encloses the whole history, once that list has been opened.
     open: Option<char>,
     closed: bool,
-    /// Whether the text is valid JSON, which differs only in its colons and words.
+    /// Whether the text is valid JSON, which differs from EDN only in its colons and literals.
     is_json: bool,
 }
 
@@ -27,12 +26,13 @@ impl<'a> Reader<'a> {
         Self { text, at: 0, line: 1, open: None, closed: false, is_json: false }
     }
 
-    /// The value of a text that is known to be JSON; `None` if it is nested too deeply.
+    /// Parses text that is known to be valid JSON. Returns `None` if it is nested too deeply.
     pub(super) fn json(text: &'a str) -> Option<Value<'a>> {
         Self { is_json: true, ..Self::new(text) }.value(0).ok()
     }
 
-    /// The first `count` values of a text as a list, and the rest of the text; `None` if it has fewer.
+    /// Parses the first `count` values, and returns them as a list with the remaining text. Returns `None` if there
+    /// are fewer values.
     pub(super) fn first(text: &'a str, count: usize) -> Option<(Value<'a>, &'a str)> {
         let mut reader = Self::new(text);
         let mut values = Vec::with_capacity(count);
@@ -42,8 +42,8 @@ impl<'a> Reader<'a> {
         Some((Value::List(values), &text[reader.at..]))
     }
 
-    /// The next value with its line; `None` at the end. If a list contains the whole history, its items are
-    /// returned one by one. A list that begins with a number or a keyword is a single value.
+    /// Returns the next value and its line, or `None` at the end. If one list encloses the whole history, its items
+    /// are returned one by one. A list that begins with a number or keyword counts as a single value.
     pub(super) fn next(&mut self) -> Result<Option<(u32, Value<'a>)>, BadHistory> {
         loop {
             self.blank(0)?;
@@ -79,8 +79,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads an event that begins with `first`. One that is cut short swallows the events below it, so the error
-    /// would otherwise be reported far from its cause.
+    /// Parses an event that begins with the character `first`. A truncated event is reported at its first line. It
+    /// consumes the events that follow it, so the error would otherwise appear far from its cause.
     fn event(&mut self, first: char) -> Result<Value<'a>, BadHistory> {
         let (start, line) = (self.at, self.line);
         let event = self.value(0);
@@ -91,7 +91,7 @@ impl<'a> Reader<'a> {
         let has_others =
             || self.text[start..self.at].lines().skip(1).any(|own| own.trim_start().starts_with(first));
         let is_cut = match event {
-            // A vector may have taken the closing bracket of the whole history.
+            // A truncated vector may have consumed the closing bracket of the whole history.
             Ok(Value::List(_)) => self.open.is_some() && is_at_end && has_others(),
             Ok(_) => false,
             Err(_) => is_at_end || has_others(),
@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
         ahead.peek().is_none_or(|c| matches!(c, '{' | '[' | '(' | ']' | ')' | '#'))
     }
 
-    // The page is compiled for size, and this is called for most characters of a file.
+    // The playground is optimised for size, and this function is called for most characters of a file.
     #[inline(always)]
     fn peek(&self) -> Option<char> {
         match *self.text.as_bytes().get(self.at)? {
@@ -263,7 +263,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The characters of one or more escapes such as `\u00e9`, of which the first `\u` was read.
+    /// Decodes one or more consecutive escapes such as `\u00e9`. The first `\u` has already been consumed.
     fn escaped(&mut self) -> String {
         let unit = |at: usize| u16::from_str_radix(self.text.get(at..at + 4)?, 16).ok();
         let Some(first) = unit(self.at) else { return "u".into() };

@@ -1,8 +1,8 @@
-//! An event as a file has it, and what its value means.
+//! Raw events from a history file, and the interpretation of their values.
 //!
-//! Problem: Jepsen writes independent keys into the values, as `[key value]`, but a value may also be a pair
-//! of its own. Idea: calls show the difference. A read is called with `[key nil]` in the first case, and with
-//! `nil` in the second. So the file is read up to the first such call, which decides for all events.
+//! Jepsen encodes independent keys in the values, as `[key value]`, but a plain value may also be a pair. The calls
+//! resolve this ambiguity, because a read is called with `[key nil]` in the first case and with `nil` in the
+//! second. The file is therefore scanned up to the first such call, which determines the layout of all events.
 
 use super::builder::{Builder, Event, Function, Given, Type};
 use super::error::{BadHistory, expected};
@@ -12,31 +12,31 @@ use crate::check::linear::Model;
 use crate::model::Text;
 use crate::scenario::words;
 
-/// The values of a register with versions.
+/// Describes the expected values of a versioned register, for error messages.
 const VERSIONED: Text = text!("`[nil value]` in a call, and `[version value]` in its `ok`");
 
-/// An event of a client.
+/// A client's event as it appears in the file, before its value is interpreted.
 pub(super) struct Entry<'a> {
     pub(super) line: u32,
     pub(super) process: &'a str,
     pub(super) kind: Type,
     /// The name of the operation.
     pub(super) name: &'a str,
-    /// The key, if it has a field of its own.
+    /// The key that the operation accesses, if the event has a separate `key` field.
     pub(super) key: Option<&'a Value<'a>>,
-    /// The node that was asked, or has answered.
+    /// The node that received the request or sent the reply.
     pub(super) node: Option<&'a str>,
-    /// The first field that is not understood.
+    /// The name of the first unrecognised field.
     pub(super) unknown: Option<&'a str>,
     pub(super) value: &'a Value<'a>,
 }
 
-/// The name of Jepsen's transactions.
+/// The operation name that Jepsen uses for transactions.
 const TXN: &str = "txn";
 
 impl Entry<'_> {
-    /// A transaction of one step, `[[:r key value]]` or `[[:w key value]]`, as a read or a write; any other
-    /// operation as it is. So is a failure that does not repeat its step.
+    /// Converts a single-step transaction, `[[:r key value]]` or `[[:w key value]]`, to a read or a write. Other
+    /// operations, and failures that do not repeat their step, are returned unchanged.
     fn without_txn(self) -> Result<Self, BadHistory> {
         if self.name != TXN {
             return Ok(self);
@@ -62,25 +62,25 @@ impl Entry<'_> {
     }
 }
 
-/// Takes the next event, or `None` for one that is not a client's. Returns whether to go on.
+/// A callback that receives each event, or `None` for an event that is not a client's. It returns whether to continue.
 pub(super) type Sink<'s> = &'s mut dyn FnMut(Option<Entry<'_>>) -> Result<bool, BadHistory>;
 
-/// Passes the events of a text to a sink.
+/// A parser that passes each event in a text to a sink.
 pub(super) type Entries = fn(&str, Sink<'_>) -> Result<(), BadHistory>;
 
-/// How the values of a file are to be understood.
+/// The structure of the `value` field in a file's events.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Layout {
-    /// Whether each value is a pair of a key and the value proper.
+    /// Whether each value is a `[key value]` pair.
     is_keyed: bool,
-    /// Whether the object is added to, so that a list that is read is a set.
+    /// Whether the object has `add` operations, so that a list returned by a read is a set.
     collects: bool,
-    /// Whether each value is a pair of a version and the value proper, after the key.
+    /// Whether each value, after removing any key, is a `[version value]` pair.
     is_versioned: bool,
 }
 
 impl Layout {
-    /// The layout that the first calls of a text show.
+    /// Detects from the first calls in a history whether its values include keys, versions or sets.
     pub(super) fn of(text: &str, entries: Entries, options: &Options) -> Result<Self, BadHistory> {
         if let Some(layout) = Self::of_versions(text, entries)? {
             return Ok(layout);
@@ -99,7 +99,7 @@ impl Layout {
             }
             Ok(is_keyed.is_none() || collects.is_none())
         })?;
-        // What is only read may be a set. Unlike a register, that has no initial value.
+        // An object that is only read may be a set, unless it has an initial value like a register.
         let may_be_set = match options.model {
             Some(model) => model == Model::Set,
             None => !matches!(options.initial, Some(Some(_))),
@@ -111,8 +111,8 @@ impl Layout {
         })
     }
 
-    /// The layout of registers with versions: every call has nil for the version, until a read is called or an
-    /// answer has one.
+    /// Detects versioned registers. Every call must have nil as its version, up to the first read call or the first
+    /// reply with a version.
     fn of_versions(text: &str, entries: Entries) -> Result<Option<Self>, BadHistory> {
         let (mut is_keyed, mut is_versioned) = (None, false);
         entries(text, &mut |entry| {
@@ -135,7 +135,7 @@ impl Layout {
         Ok(is_keyed.filter(|_| is_versioned).map(|is_keyed| Self { is_keyed, collects: false, is_versioned }))
     }
 
-    /// The meaning of an entry.
+    /// Interprets a raw event according to this layout.
     pub(super) fn event<'a>(self, entry: Entry<'a>, builder: &mut Builder) -> Result<Event<'a>, BadHistory> {
         let is_txn = entry.name == TXN;
         let Entry { line, process, kind, name, key, node, unknown, value } =
@@ -156,7 +156,7 @@ impl Layout {
                     &value.shown(),
                 ));
             }
-            // An answer may leave out the key.
+            // A reply may omit the key.
             (key, _) => (key, value),
         };
         let (version, value) = match self.is_versioned {
@@ -177,7 +177,7 @@ impl Layout {
     }
 }
 
-/// The version in `[version value]`, if it is that of an answer, and the value.
+/// Splits `[version value]` into its parts. Only replies have a version.
 fn split_version<'a>(
     line: u32,
     kind: Type,
@@ -195,7 +195,7 @@ fn split_version<'a>(
     }
 }
 
-/// Whether the value of a call begins with a key; `None` if it may or may not.
+/// Returns whether a call's value begins with a key, or `None` if that is ambiguous.
 fn shows_key(call: &Entry<'_>, function: Function) -> Result<Option<bool>, BadHistory> {
     let Some((first, second)) = call.value.pair().filter(|_| call.key.is_none()) else {
         return Ok(Some(false));

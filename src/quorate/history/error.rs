@@ -1,30 +1,28 @@
-//! Why a file was refused as a history: one sentence with the line, in any language.
+//! The error for an invalid history file, with a line number and a localised message.
 
 use crate::model::{Lang, Text, said};
 use crate::scenario::{Words, excerpt, words};
 use std::fmt;
 
-/// The refusal of a history. The previously opened document stays open.
+/// An error from parsing a history. The previously opened document stays open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadHistory {
-    /// The line, from 1; `None` for the file as a whole.
+    /// The 1-based line number, or `None` if the error concerns the whole file.
     pub line: Option<u32>,
-    /// The mistake and the expected value, without a full stop.
+    /// What is wrong and what was expected, without a final full stop.
     pub why: Words,
 }
 
 impl BadHistory {
-    /// A refusal that concerns a line.
     pub(super) fn at(line: u32, why: Words) -> Self {
         Self { line: Some(line), why }
     }
 
-    /// A refusal that concerns the whole file.
     pub(super) fn whole(why: Words) -> Self {
         Self { line: None, why }
     }
 
-    /// The same refusal of a last line that has no line break.
+    /// Adds a hint that the file may be truncated, for an error on a last line that has no line break.
     pub(super) fn unended(self) -> Self {
         Self {
             why: words!(
@@ -35,7 +33,7 @@ impl BadHistory {
         }
     }
 
-    /// The refusal as a sentence.
+    /// Formats the error as a sentence in the given language.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         let why = self.why.get(lang);
@@ -46,7 +44,7 @@ impl BadHistory {
     }
 }
 
-/// The sentence in English.
+/// Formats the error in English.
 impl fmt::Display for BadHistory {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.sentence(Lang::En))
@@ -55,12 +53,12 @@ impl fmt::Display for BadHistory {
 
 impl std::error::Error for BadHistory {}
 
-/// The refusal of a line that has something else than expected.
+/// Creates an "expected X, found Y" error for a line.
 pub(super) fn expected(line: u32, what: Text, found: &str) -> BadHistory {
     BadHistory::at(line, words!("expected {what}, found {found}", what, found = quoted(found)))
 }
 
-/// The beginning of a text, in backticks.
+/// Returns the beginning of `text` in backticks.
 pub(super) fn quoted(text: &str) -> String {
     format!("`{}`", excerpt(text))
 }

@@ -7,9 +7,9 @@ use crate::model::{Op, Outcome};
 use crate::sim::Operation;
 use serde_json::{Value, json};
 
-/// The history of the simulator's clients in our own format (see the [module](super)), in the order of time.
-/// A client with several pending requests becomes several processes: `c1`, `c1.2`…. Events at the same µs
-/// count as overlapping, except a client's next request after an answer.
+/// Serialises the simulated clients' history in Quorate's own format (see the [module](super)), in chronological
+/// order. A client with several pending requests becomes several processes, such as `c1` and `c1.2`. Events in the
+/// same µs count as overlapping, except for a client's next request after a reply.
 ///
 /// ```
 /// use quorate::check::linear::{Budget, Model, Verdict};
@@ -74,7 +74,7 @@ pub fn to_jsonl(operations: &[Operation], model: Model) -> String {
     text
 }
 
-/// The name, key and value of an operation; `None` if the format has no such operation.
+/// Returns an operation's name, key and value, or `None` if the format does not support the operation.
 fn asked(op: Op) -> Option<(Function, String, Value)> {
     let text = |value: crate::model::Value| Value::from(value.to_string());
     Some(match op {

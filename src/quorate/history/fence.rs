@@ -1,4 +1,5 @@
-//! Takes a history out of its Markdown fence. An event that is left out changes the verdict, so only prose is dropped.
+//! Extracts a history from a Markdown code fence. Only prose may be discarded, because dropping an event could
+//! change the verdict.
 
 use super::builder::Type;
 use super::error::{BadHistory, quoted};
@@ -6,7 +7,8 @@ use super::log;
 use crate::scenario::{Fenced, words};
 use std::borrow::Cow;
 
-/// A text without its byte order mark and its fence, and the refusal of another block or an event outside that.
+/// Strips the byte order mark and the code fence. Also returns an error if there is a second block or an event
+/// outside the fence.
 pub(crate) fn unfenced(text: &str) -> (Cow<'_, str>, Option<BadHistory>) {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let Some(fenced) = Fenced::of(text, has_event).filter(|fenced| !is_log_with_tildes(text, fenced)) else {
@@ -24,7 +26,8 @@ pub(crate) fn unfenced(text: &str) -> (Cow<'_, str>, Option<BadHistory>) {
     (fenced.document().into(), refusal)
 }
 
-/// Whether a text is a log in which a line only looks like a fence, as in a traceback of Python.
+/// Returns whether the text is a log with a line that only looks like a fence, such as the tildes in a Python
+/// traceback.
 fn is_log_with_tildes(text: &str, fenced: &Fenced<'_>) -> bool {
     !text.lines().any(|line| line.trim_start().starts_with("```"))
         && fenced.outside().any(|outside| outside.block.is_none() && is_logged(outside.line))

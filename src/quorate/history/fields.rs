@@ -1,4 +1,4 @@
-//! The fields of an event that is a map, found in one pass.
+//! Extracts an event's fields from a map in a single pass.
 
 use super::builder::{Function, Type};
 use super::error::{BadHistory, quoted};
@@ -7,10 +7,10 @@ use crate::scenario::words;
 
 /// The names of the fields that are used.
 pub(super) const NAMES: [&str; 6] = ["process", "type", "f", "key", "value", "node"];
-/// The other names in Jepsen's events and in recordings.
+/// The known but unused fields of Jepsen's events and of recordings.
 const IGNORED: [&str; 8] = ["time", "index", "error", "at", "from", "to", "message", "arrives"];
 
-/// The index of a name in [`NAMES`], in any letter case. The first unknown name is stored in `unknown`.
+/// Returns the index of a name in [`FIELD_NAMES`], ignoring case. The first unknown name is stored in `unknown`.
 pub(super) fn index_of<'a>(name: &'a str, unknown: &mut Option<&'a str>) -> Option<usize> {
     let is_same = |known: &&str| known.eq_ignore_ascii_case(name);
     let index = NAMES.iter().position(is_same);
@@ -20,7 +20,7 @@ pub(super) fn index_of<'a>(name: &'a str, unknown: &mut Option<&'a str>) -> Opti
     index
 }
 
-/// The fields of an event. As in [`Value::get`], lower case takes precedence.
+/// The fields of an event. As in [`Value::get`], a lower-case name takes precedence over other spellings.
 #[derive(Debug, PartialEq)]
 pub(super) struct Fields<'a> {
     pub(super) process: Option<&'a Value<'a>>,
@@ -29,12 +29,12 @@ pub(super) struct Fields<'a> {
     pub(super) key: Option<&'a Value<'a>>,
     pub(super) node: Option<&'a Value<'a>>,
     value: Option<&'a Value<'a>>,
-    /// The first field that means nothing in Jepsen's events or in recordings.
+    /// The name of the first field that neither Jepsen's events nor recordings use.
     pub(super) unknown: Option<&'a str>,
 }
 
 impl<'a> Fields<'a> {
-    /// The fields of a map. Any other value has none.
+    /// Extracts the fields of a map. For any other value, all fields are `None`.
     pub(super) fn of(event: &'a Value<'a>) -> Self {
         let (mut exact, mut other_case, mut unknown) = ([None; NAMES.len()], [None; NAMES.len()], None);
         for (name, value) in event.fields() {
@@ -48,13 +48,14 @@ impl<'a> Fields<'a> {
         Self::new(|index| exact[index].or(other_case[index]), unknown)
     }
 
-    /// `field` returns the value for an index in [`NAMES`].
+    /// Collects the fields by calling `field` with each index into [`FIELD_NAMES`].
     pub(super) fn new(field: impl Fn(usize) -> Option<&'a Value<'a>>, unknown: Option<&'a str>) -> Self {
         let [process, kind, function, key, value, node] = std::array::from_fn(field);
         Self { process, kind, function, key, node, value, unknown }
     }
 
-    /// The value of the event. A read without one found nothing, unless another field may hold it.
+    /// Returns the event's value, or nil if it has none. Fails if the operation needs a value and an unknown field
+    /// might contain it.
     #[inline]
     pub(super) fn value(&self, line: u32, kind: Type, name: &str) -> Result<&'a Value<'a>, BadHistory> {
         if let Some(value) = self.value {

@@ -1,4 +1,4 @@
-//! All that a check of a history finds: every key that fails, and what the verdict takes for granted.
+//! The full results of checking a history, including every failing key and the assumptions behind the verdict.
 
 use super::reasons::written;
 use super::totals::Total;
@@ -11,10 +11,11 @@ use crate::model::{Lang, Text, said};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The number of keys that a sentence names, and for which a second start is tried if the first one fits.
+/// The maximum number of keys that a message lists, and that are rechecked with another initial value if the
+/// history is linearizable.
 const KEYS_MAX: usize = 10;
 
-/// The start of [`History::warning`].
+/// The first words of [`History::no_success_warning`].
 pub(crate) const NOTHING_SUCCEEDED: Text = text!("No operation succeeded");
 
 /// The result of checking a history.
@@ -25,7 +26,8 @@ pub struct Findings {
     pub checked: Checked,
     /// The first failure of each key that is not linearizable, the earliest first.
     pub failures: Vec<Failure>,
-    /// The other usual initial value, if it changes the result.
+    /// The result of rechecking the history with the other common initial register value (0 or nil), if that
+    /// changes the result.
     pub other_start: Option<OtherStart>,
 }
 
@@ -33,13 +35,14 @@ pub struct Findings {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OtherStart {
-    /// The value, as it is shown.
+    /// The alternative initial value, formatted for display.
     pub initial: &'static str,
-    /// The operation with the first wrong answer; `None` if the history is then linearizable.
+    /// The index of the call with the first non-linearizable reply, or `None` if the history is linearizable with
+    /// the alternative initial value.
     pub stuck: Option<u32>,
 }
 
-/// The findings that a verdict has by itself.
+/// Creates findings from the verdict alone, without further checks.
 impl From<Checked> for Findings {
     fn from(checked: Checked) -> Self {
         let failures =
@@ -49,7 +52,8 @@ impl From<Checked> for Findings {
 }
 
 impl History {
-    /// The default budget, which grows with the number of operations.
+    /// Returns the default work and memory limits for checking this history. The work limit grows with the number
+    /// of operations.
     #[must_use]
     pub fn budget(&self) -> Budget {
         let least = Budget::default();
@@ -80,25 +84,25 @@ impl History {
         Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
     }
 
-    /// The same for a check that was carried out step by step.
+    /// Like `examine`, but collects the findings of a check that the caller ran incrementally.
     #[must_use]
     pub fn findings(&self, checked: Checked, checking: &Checking, budget: Budget) -> Findings {
         let failures = self.first_failures(checking);
         Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
     }
 
-    /// The first failure of each key, the earliest first.
+    /// Returns the first linearizability violation on each key, in chronological order.
     fn first_failures(&self, checking: &Checking) -> Vec<Failure> {
         let mut failures = checking.failures().to_vec();
         let end = |failure: &Failure| self.calls[failure.stuck as usize].returned.map(|(at, _)| at);
-        // Each value of a set fails by itself.
+        // Each element of a set fails separately, so a key can have several failures.
         failures.sort_by_key(|failure| (failure.key, end(failure)));
         failures.dedup_by_key(|failure| failure.key);
         failures.sort_by_key(end);
         failures
     }
 
-    /// The value with which each register or counter starts, as it is shown; `None` for other objects.
+    /// Returns the initial value of each register or counter, formatted for display, or `None` for other objects.
     #[must_use]
     pub fn initial(&self) -> Option<String> {
         let has_one = self.object.model().takes(Doing::Read) || matches!(self.total, Some(Total::Counter));
@@ -121,7 +125,7 @@ impl History {
             }
             _ => false,
         };
-        // Only an operation before the first write of a key can tell the two apart.
+        // Only an operation before a key's first write can distinguish the two initial values.
         let mut keys = Vec::new();
         let now = match verdict {
             Verdict::Undecided => return None,
@@ -148,10 +152,10 @@ impl History {
                 Some(failure.stuck)
             }
         };
-        // Without appends, a check compares only the numbers of values, and needs no texts.
+        // Without appends, the check compares only interned value IDs, so it does not need the strings.
         let other = other.unwrap_or(Datum(self.object.texts().len() as u32));
         let object = Object::with(model, other, Texts::default());
-        // The result for some keys, or for all if none is given; `None` if it is undecided.
+        // Checks the given keys, or all keys if the list is empty. Returns `None` if the check is inconclusive.
         let stuck = |keys: &[u32]| {
             let is_chosen = |call: &Call| keys.is_empty() || keys.contains(&call.key);
             let chosen = || (0..).zip(&self.calls).filter(|(_, call)| is_chosen(call));
@@ -171,8 +175,8 @@ impl History {
         stuck(&keys).filter(|stuck| *stuck != now).map(|stuck| OtherStart { initial, stuck })
     }
 
-    /// Why the history is not linearizable and on which keys, or where this is undecided; `None` if it is
-    /// linearizable.
+    /// Explains why and on which keys the history is not linearizable, or where the check was inconclusive. Returns
+    /// `None` if it is linearizable.
     #[must_use]
     pub fn explanation(&self, findings: &Findings, names: &dyn Names, lang: Lang) -> Option<String> {
         let mut first = self.sentence_with(names, &findings.checked, lang)?;
@@ -214,12 +218,13 @@ impl History {
         })
     }
 
-    /// The line of a call's answer, if the file ends within it.
+    /// Returns the line of a call's reply if the file ends in the middle of that line.
     fn unended_answer(&self, call: u32) -> Option<u32> {
         self.lines[call as usize].1.filter(|line| Some(*line) == self.unended)
     }
 
-    /// What the verdict takes for granted, and whether another start would change it; `None` if nothing.
+    /// Describes the assumptions behind the verdict, and whether another initial value would change it. Returns
+    /// `None` if there are no assumptions.
     #[must_use]
     pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
         let mut sentences = Vec::new();

@@ -1,7 +1,8 @@
-//! Reads the usual JSON event without copying it: an object on one line that is not deeply nested.
+//! A zero-copy fast path for typical JSON events, which are shallow objects on a single line.
 //!
-//! serde_json converts integers, although a history compares their digits, and takes longer to read a history than
-//! the checker takes to check it. It still reads everything that this module declines, and finds all syntax errors.
+//! Parsing a history with serde_json takes longer than checking it, and converts integers even though only their
+//! digits are compared. serde_json still parses everything that this module declines, and reports all syntax
+//! errors.
 
 use super::fields::{Fields, NAMES, index_of};
 use super::keys::PAIRED_MAX;
@@ -12,17 +13,18 @@ const DEPTH_MAX: u32 = 8;
 /// Every integer with this many digits fits in an `i64`.
 const DIGITS_MAX: usize = 18;
 
-/// The fields of the last object that was read, in the order of [`NAMES`]. The next object overwrites them in place.
+/// A parser that stores the fields of the last object read, in the order of [`FIELD_NAMES`]. The next object
+/// overwrites them in place.
 #[derive(Default)]
 pub(super) struct Flat<'a> {
     values: [Value<'a>; NAMES.len()],
     is_present: [bool; NAMES.len()],
     unknown: Option<&'a str>,
-    /// The names that are not spelled as in [`NAMES`].
+    /// The field names that do not exactly match an entry of [`FIELD_NAMES`].
     others: Vec<&'a str>,
-    /// The last value that is not used.
+    /// Scratch space for the values of unused fields.
     ignored: Value<'a>,
-    /// The memory of an overwritten list, for the next one.
+    /// The allocation of an overwritten list, kept for reuse.
     spare: Vec<Value<'a>>,
 }
 
@@ -72,11 +74,11 @@ impl<'a> Flat<'a> {
 
 struct Scanner<'a> {
     text: &'a str,
-    /// The position in bytes.
+    /// The current byte offset.
     at: usize,
 }
 
-// These functions run for every token, and a call would cost as much as their work.
+// These functions are inlined because they run for every token, and a call would cost as much as their work.
 impl<'a> Scanner<'a> {
     /// Skips spaces, and returns the byte after them.
     #[inline(always)]
@@ -94,7 +96,7 @@ impl<'a> Scanner<'a> {
         (self.text.as_bytes().get(self.at) == Some(&byte) || self.peek()? == byte).then(|| self.at += 1)
     }
 
-    /// Takes the text before the first byte for which `is_end` is true.
+    /// Consumes the text before the first byte for which `is_end` returns true.
     #[inline(always)]
     fn until(&mut self, is_end: impl Fn(u8) -> bool) -> Option<&'a str> {
         let start = self.at;
@@ -102,21 +104,21 @@ impl<'a> Scanner<'a> {
         self.text.get(start..self.at)
     }
 
-    /// A string without escapes, after its opening quote.
+    /// Parses a string that has no escapes. The opening quote has already been consumed.
     #[inline(always)]
     fn string(&mut self) -> Option<&'a str> {
         let string = self.until(|byte| byte <= b'\\' && matches!(byte, b'"' | b'\\' | ..b' '))?;
         self.take(b'"').map(|()| string)
     }
 
-    /// The name of a field and its colon, after the opening quote.
+    /// Parses a field name and its colon. The opening quote has already been consumed.
     #[inline(always)]
     fn name(&mut self) -> Option<&'a str> {
         let name = self.string()?;
         self.take(b':').map(|()| name)
     }
 
-    /// Like [`Scanner::name`], but takes only this name. Returns whether it did.
+    /// Like [`Scanner::parse_field_name`], but consumes only the given name. Returns whether it matched.
     #[inline(always)]
     fn take_name(&mut self, name: &str) -> bool {
         let after = self.text.as_bytes()[self.at..].strip_prefix(name.as_bytes());
@@ -127,7 +129,7 @@ impl<'a> Scanner<'a> {
         is_next
     }
 
-    /// An integer that consists only of digits.
+    /// Parses an integer that consists only of digits.
     #[inline(always)]
     fn digits(&mut self) -> Option<&'a str> {
         let digits = self.until(|byte| !byte.is_ascii_digit())?;
@@ -135,7 +137,8 @@ impl<'a> Scanner<'a> {
         (is_valid && !matches!(self.peek()?, b'.' | b'e' | b'E')).then_some(digits)
     }
 
-    /// Reads the next value into `slot`. That usually holds the same kind of value, which then need not be dropped.
+    /// Parses the next value into `slot`. The slot usually holds the same kind of value already, and is then
+    /// updated in place.
     #[inline(always)]
     fn value(&mut self, depth: u32, slot: &mut Value<'a>, spare: &mut Vec<Value<'a>>) -> Option<()> {
         let (first, start) = (self.peek()?, self.at);
@@ -167,7 +170,7 @@ impl<'a> Scanner<'a> {
         Some(())
     }
 
-    /// Reads a list by overwriting `items`.
+    /// Parses a list, reusing the allocation and elements of `items`.
     fn list(&mut self, depth: u32, mut items: Vec<Value<'a>>) -> Option<Vec<Value<'a>>> {
         self.take(b'[')?;
         let (mut length, mut spare) = (0, Vec::new());
@@ -200,7 +203,7 @@ impl<'a> Scanner<'a> {
         Some(fields)
     }
 
-    /// Lets serde_json read the scalar at `start`.
+    /// Parses the scalar at `start` with serde_json.
     #[cold]
     fn scalar(&mut self, start: usize) -> Option<Value<'a>> {
         let mut values = serde_json::Deserializer::from_str(&self.text[start..]).into_iter();

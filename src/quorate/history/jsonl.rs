@@ -1,4 +1,5 @@
-//! Reads JSON: one object per line, as the [module](super) describes, or one array of them, as elle-cli has it.
+//! Parses JSON histories, either with one object per line, as the [module](super) describes, or as a single array,
+//! as elle-cli uses.
 
 use super::builder::Type;
 use super::entry::{Entry, Sink};
@@ -10,19 +11,19 @@ use super::value::Value;
 use crate::model::Text;
 use crate::scenario::words;
 
-/// The expected form of a line.
+/// Describes the expected form of a line, for error messages.
 const OBJECT: Text = text!("a JSON object with `process`, `type` and `f`");
 
-/// Whether the events stand in an array.
+/// Returns whether the events are wrapped in an array.
 pub(super) fn is_array(text: &str) -> bool {
     text.trim_start().starts_with('[')
 }
 
-/// Reads objects one after the other.
+/// A streaming parser for a sequence of JSON objects.
 struct Objects<'a> {
     rest: &'a str,
     line: u32,
-    /// Whether the array around the objects is still to be closed.
+    /// Whether the enclosing array has been opened and not yet closed.
     is_open: bool,
 }
 
@@ -56,7 +57,7 @@ impl<'a> Objects<'a> {
         Some(text)
     }
 
-    /// The next object, with its line and its text; `None` at the end.
+    /// Returns the next object with its line number and source text, or `None` at the end.
     fn next(&mut self) -> Result<Option<(u32, Value<'a>, &'a str)>, BadHistory> {
         self.blank();
         if self.is_open && self.rest.starts_with(']') {
@@ -74,7 +75,7 @@ impl<'a> Objects<'a> {
                 Ok(Some((line, object, &rest[..length])))
             }
             Some(Err(error)) if error.is_eof() && rest.starts_with('{') => Err(cut_off('}')),
-            // The first line of an indented object does not show the mistake.
+            // For a pretty-printed object, quote the line with the error, because the first line is only a brace.
             Some(Err(error)) if rest.lines().next().is_some_and(|first| first.trim() == "{") => {
                 let below = error.line().saturating_sub(1);
                 let found = rest.lines().nth(below).unwrap_or_default().trim();
@@ -94,13 +95,13 @@ impl<'a> Objects<'a> {
     }
 }
 
-/// The first object, if it is not an event.
+/// Returns the first object and its line number, if that object is a header rather than an event.
 fn head(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
     let first = Objects::new(text).next()?.filter(|(_, object, _)| object.get("type").is_none());
     Ok(first.map(|(line, object, _)| (line, object)))
 }
 
-/// The options, completed by what the first line says.
+/// Returns the `given` options, with missing values filled in from the file's header.
 pub(super) fn options(text: &str, given: &Options) -> Result<Options, BadHistory> {
     let mut options = given.clone();
     let Some((line, head)) = head(text)? else { return Ok(options) };
@@ -146,7 +147,7 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
     Ok(())
 }
 
-/// Parses the event of a client. `text` is the object as it was written.
+/// Parses a client event. `text` is the source text of the object, for use in error messages.
 pub(super) fn parse<'a>(line: u32, fields: &Fields<'a>, text: &str) -> Result<Entry<'a>, BadHistory> {
     let wrong = || expected(line, OBJECT, text);
     let process = match fields.process {

@@ -1,14 +1,14 @@
-//! Refuses duplicate keys. Parsers disagree about which of the values counts, and the verdict may depend on it.
+//! Rejects duplicate keys, because parsers disagree about which value wins and the verdict may depend on it.
 
 use super::error::{BadHistory, quoted};
 use super::value::Value;
 use crate::scenario::words;
 use std::collections::BTreeSet;
 
-/// The most keys that are compared in pairs, which needs no allocation.
+/// Maps with up to this many keys are checked for duplicates by pairwise comparison, which avoids allocating.
 pub(super) const PAIRED_MAX: usize = 16;
 
-/// Checks the keys of a map, but not those within its values.
+/// Rejects duplicate keys in a map. Nested maps are not checked.
 pub(super) fn check(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
     let (fields, mut seen) = (map.fields(), BTreeSet::new());
     for (index, (key, _)) in fields.iter().enumerate() {
@@ -27,7 +27,7 @@ pub(super) fn check(line: u32, map: &Value<'_>) -> Result<(), BadHistory> {
     Ok(())
 }
 
-/// Checks every map within a value.
+/// Checks every map nested in a value for duplicate keys.
 pub(super) fn check_nested(line: u32, value: &Value<'_>) -> Result<(), BadHistory> {
     match value {
         Value::List(items) | Value::Set(items) => items.iter().try_for_each(|item| check_nested(line, item)),

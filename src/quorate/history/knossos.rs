@@ -1,5 +1,5 @@
-//! Reads Knossos' EDN: events as maps, or as vectors of process, type, operation and value; one after the
-//! other, or all in a list.
+//! Parses Knossos' EDN format. Each event is a map, or a vector of process, type, operation and value. The events
+//! may be wrapped in a list.
 
 use super::Format;
 use super::builder::Type;

@@ -1,7 +1,8 @@
 //! Reads the events that Jepsen prints as text: process, type, operation, value and perhaps an error.
 //!
-//! They stand alone in `history.txt`, and after the logger's name in `jepsen.log` and on the console, among
-//! other lines. They mean what they mean in EDN, except in the old logs of etcd that Porcupine distributes.
+//! `history.txt` contains only events. In `jepsen.log` and console output, events follow the logger's name and are
+//! mixed with other lines. They have the same meaning as in EDN, except in the old etcd logs that Porcupine
+//! distributes.
 
 use super::builder::{Function, Type};
 use super::edn::Reader;
@@ -11,12 +12,12 @@ use super::knossos;
 use super::value::Value;
 use crate::scenario::words;
 
-/// The loggers that print events.
+/// The names of the Jepsen loggers whose lines contain history events.
 const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
-/// What stands before the events of the old logs.
+/// The prefix of events in the old log format.
 const OLD: &str = "jepsen.util -";
 
-/// Whether a line comes from some program's log.
+/// Returns whether a line has a log level, such as `INFO`, among its first three words.
 pub(super) fn is_log(line: &str) -> bool {
     let is_level = |word: &str| ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"].contains(&word);
     line.split(|c: char| !c.is_ascii_alphabetic()).filter(|word| !word.is_empty()).take(3).any(is_level)
@@ -29,7 +30,7 @@ pub(super) fn is_event(text: &str) -> bool {
     words.next().is_some_and(is_process) && words.next().is_some_and(|word| word.starts_with(':'))
 }
 
-/// The event in a line of a log.
+/// Extracts the event from a log line, if it contains one.
 pub(super) fn logged(line: &str) -> Option<&str> {
     let (_, after) = LOGGERS.iter().find_map(|logger| line.split_once(logger))?;
     let after = after.strip_prefix(':').or_else(|| after.strip_prefix(" -")).unwrap_or(after);
@@ -41,14 +42,14 @@ pub(super) fn is_old(text: &str) -> bool {
     !is_bare(text) && text.lines().find(|line| logged(line).is_some()).is_some_and(|line| line.contains(OLD))
 }
 
-/// Whether a text has only events, as `history.txt`.
+/// Returns whether the text has events without a logger prefix, like `history.txt`.
 fn is_bare(text: &str) -> bool {
     text.trim_start().lines().next().is_some_and(is_event)
 }
 
 pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
     let (is_bare, is_old) = (is_bare(text), is_old(text));
-    // An error, or what the nemesis did, may take several lines.
+    // An error or a nemesis event may span several lines.
     let (mut may_go_on, mut has_begun) = (false, false);
     for (number, whole) in (1..).zip(text.split_inclusive('\n')) {
         let line = whole.trim();
@@ -76,7 +77,8 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         let (fields, error) = Reader::first(event, 4).ok_or_else(|| wrong(number, line, is_old))?;
         may_go_on = !error.trim().is_empty();
         let mut entry = knossos::parse(number, &fields)?;
-        // A call has no error, so anything but the end of a colour is the rest of a string without quotes.
+        // An invocation has no error field, so any trailing text other than an ANSI colour reset is the rest of an
+        // unquoted string.
         let goes_on = error.trim_start().starts_with(|first| first != '\u{1b}');
         if goes_on && entry.as_ref().is_some_and(|entry| entry.kind == Type::Invoke) {
             return Err(BadHistory::at(
@@ -94,7 +96,7 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
     Ok(())
 }
 
-/// What `:fail` means in the old logs.
+/// Returns the event type that `:fail` stands for in the old Jepsen log format.
 fn old_failure(entry: &Entry<'_>, has_error: bool) -> Type {
     match (Function::named(entry.name), entry.value.pair()) {
         (Some(Function::Read), _) | (Some(Function::Cas), Some((_, Value::List(_)))) => Type::Fail,

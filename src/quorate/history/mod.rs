@@ -1,15 +1,15 @@
-//! Histories of other systems: what their clients called, and the answers.
+//! Parses and checks histories from other systems. A history lists the clients' calls and the replies.
 //!
-//! Problem: logs of histories look alike but differ in meaning. In what Jepsen, Maelstrom and elle-cli write,
-//! a failed operation did not take effect, and a read answered `nil` matches any value, as in Knossos. In the
-//! old logs of etcd, a failed compare-and-set found another value. There and in our own format, `nil` means
-//! that nothing was there. Idea: each [`Format`] has its own reader, which turns text into entries. A common
-//! builder turns them into the calls that [`crate::check::linear`] checks.
+//! History formats look alike but differ in meaning. In the output of Jepsen, Maelstrom and elle-cli, a failed
+//! operation did not take effect, and a read that returns `nil` matches any value, as in Knossos. In the old etcd
+//! logs, a failed compare-and-set found another value. In those logs and in Quorate's own format, `nil` means that
+//! there was no value. Each [`Format`] therefore has its own parser, which produces raw events. A shared builder
+//! converts these into the calls that [`crate::check::linear`] checks.
 //!
-//! Registers start at nil, unless the [`Options`] say otherwise. Values are compared as values: `1` is not
-//! `"1"`, and the order within a set or a map does not matter.
+//! Registers start at nil, unless the [`Options`] say otherwise. Values are compared structurally, so `1` differs
+//! from `"1"`, and the order within a set or map does not matter.
 //!
-//! What is left out: transactions of several steps.
+//! Transactions with more than one step are not supported.
 //!
 //! Our own format has one JSON object per line (`jsonl`):
 //!
@@ -27,18 +27,19 @@
 //!   or `info` (unknown). A call without any of these may also have taken effect.
 //! - `f` is `read` (or `get`), `write` (`put`), `cas`, `append`, `enqueue`, `dequeue`, `push`, `pop`, `add`,
 //!   `remove`, `contains`, `acquire`, `release`.
-//! - `key` may be left out. `value` is a number or a text, or `null` for nothing; for `cas` it is the pair of
-//!   the expected and the new value. For `read`, `dequeue` and `pop`, the value of the `ok` line counts, and
-//!   `null` means that nothing was there. For `add`, `remove` and `contains` it is `true` or `false`: whether
-//!   the value was added, was removed, or is in the set. If a `write` is answered with another value than its
-//!   own, its proposal lost against that one.
+//! - `key` is optional. `value` is a number, a string, or `null` for no value. For `cas`, it is the pair of the
+//!   expected and the new value. For `read`, `dequeue` and `pop`, the value on the `ok` line is the result, and
+//!   `null` means that there was none. For `add`, `remove` and `contains`, the result is `true` or `false`,
+//!   indicating whether the value was added, was removed or is in the set. If a `write` returns a different value,
+//!   its proposal lost to that value.
 //! - A `value` may also be the pair of a key and the value, as in Jepsen, if reads are called with
 //!   `[key, null]`.
-//! - If an `add` is answered by its own value, and a `read` by a list, the object is a set that only grows. If
-//!   a `read` is answered by a number, it is a counter.
-//! - `node` may name the node that was asked, or has answered. A verdict repeats it.
-//! - Other fields, such as `time`, are ignored, and so is the letter case of a field. The order of the lines is the order in time.
-//! - A [`recording`] is such a history too: its lines without `process` or `f` are skipped.
+//! - If an `add` returns its own value and a `read` returns a list, the object is a grow-only set. If a `read`
+//!   returns a number, the object is a counter.
+//! - `node` optionally names the node that received the request or sent the reply. It is mentioned in the verdict.
+//! - Other fields, such as `time`, are ignored, and field names are case-insensitive. The lines are taken to be in
+//!   chronological order.
+//! - A [`recording`] is also a valid history. Its lines without `process` or `f` are skipped.
 
 crate::model::translations!(crate::history);
 
@@ -79,23 +80,23 @@ use crate::check::linear::{
 };
 use crate::model::{Lang, Text, said};
 
-/// The most operations of a history.
+/// The maximum number of operations in a history.
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
-/// The largest file, in bytes; more than [`OPERATIONS_MAX`] operations of Jepsen's need.
+/// The maximum file size in bytes, which is more than enough for [`OPERATIONS_MAX`] Jepsen operations.
 pub const BYTES_MAX: usize = 256 << 20;
 
-/// The name of [`Format::Etcd`] for what Jepsen prints today.
+/// The name used for [`Format::Etcd`] when the file is in Jepsen's current log format.
 const JEPSEN: &str = "jepsen";
 
-/// The number of undecided stretches that a sentence names.
+/// The maximum number of inconclusive ranges that a message lists.
 const SHOWN: usize = 3;
 
 /// The format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// Events as Jepsen prints them, `0 :invoke :read nil`: `history.txt`, `jepsen.log`, the console, and the
-    /// old logs of its test of etcd.
+    /// Jepsen's text format, such as `0 :invoke :read nil`. It is used in `history.txt`, `jepsen.log`, console
+    /// output and the old logs of Jepsen's etcd test.
     Etcd,
     /// Knossos' EDN: `{:process 0, :type :invoke, :f :read, :value nil}`.
     Knossos,
@@ -107,7 +108,7 @@ impl Format {
     /// All formats.
     pub const ALL: [Self; 3] = [Self::Etcd, Self::Knossos, Self::Jsonl];
 
-    /// The name on the command line.
+    /// Returns the name that selects this history format on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -117,7 +118,7 @@ impl Format {
         }
     }
 
-    /// The names that [`Format::named`] knows.
+    /// The names that [`Format::named`] accepts.
     pub const NAMES: [&'static str; 4] =
         [Self::Etcd.name(), Self::Knossos.name(), Self::Jsonl.name(), JEPSEN];
 
@@ -127,7 +128,7 @@ impl Format {
         Self::ALL.into_iter().find(|format| format.name() == name).or((name == JEPSEN).then_some(Self::Etcd))
     }
 
-    /// The format that a text seems to have, judged by its beginning; `None` if it is unknown.
+    /// Guesses the format from the beginning of a text. Returns `None` if it is not recognised.
     #[must_use]
     pub fn sniff(text: &str) -> Option<Self> {
         let mut lines = text.lines().map(str::trim_start).filter(|line| !line.is_empty());
@@ -135,7 +136,7 @@ impl Format {
         let after = text.trim_start_matches(|c: char| c.is_whitespace() || matches!(c, '[' | '('));
         let is_json =
             |text: &str| text.strip_prefix('{').is_some_and(|text| text.trim_start().starts_with(['"', '}']));
-        /// The number of lines within which a log must have an event, if it begins with something else.
+        /// The number of lines to search for an event if the text starts with something else.
         const LINES: usize = 2_000;
         let is_vector = first.starts_with(['(', '[']) && log::is_event(after);
         if is_json(after) && !first.starts_with('(') {
@@ -151,7 +152,7 @@ impl Format {
         }
     }
 
-    /// How a file in this format begins.
+    /// Returns an example of this format, for error messages.
     const fn expects(self) -> Text {
         match self {
             Self::Etcd => text!("lines such as `INFO  jepsen.util - 0 :invoke :read nil`"),
@@ -166,25 +167,25 @@ impl Format {
 pub struct History {
     /// The format of the file.
     pub format: Format,
-    /// The object that the operations were applied to.
+    /// The sequential object, such as a register or queue, against which the operations are checked.
     pub object: Object,
-    /// The operations that took effect or may have. Their times count the events.
+    /// The operations that took effect or may have. Their timestamps are event sequence numbers.
     pub calls: Vec<Call>,
-    /// For each operation, the line of its call and of its end.
+    /// For each operation, the line numbers of its call and of its completion.
     pub lines: Vec<(u32, Option<u32>)>,
     format_name: &'static str,
     processes: Texts,
     keys: Texts,
     nodes: Texts,
-    /// The node that each line names, if it does.
+    /// The line number and node index of each event that names a node.
     node_lines: Vec<(u32, u32)>,
     /// The operations that did not take effect, each with the line of its call.
     failed: Vec<(Call, u32)>,
-    /// The kind of object, if it has a check of its own. The model of a counter is [`Model::Set`].
+    /// The kind of object, if it needs a specialised checker. A counter uses [`Model::Set`] as its model.
     total: Option<Total>,
-    /// A field that was not understood, and that may have been meant as the key.
+    /// The name of the first unrecognised field in the file's events, which may have been intended as `key`.
     ignored: Option<String>,
-    /// The last line of a log, if no line break ends it.
+    /// The number of a log's last line, if that line has no line break.
     unended: Option<u32>,
 }
 
@@ -195,13 +196,14 @@ impl History {
         finish(&mut self.checking(budget))
     }
 
-    /// The name of the file's format. Unlike [`Format::name`], it tells today's logs from the old ones of etcd.
+    /// Returns the name of the file's format. Unlike [`Format::name`], it distinguishes current Jepsen logs from
+    /// the old etcd logs.
     #[must_use]
     pub const fn format_name(&self) -> &'static str {
         self.format_name
     }
 
-    /// The name of the model on the command line, and in sentences. Unlike [`Model`], it may be a counter.
+    /// Returns the model's command-line name and display name. Unlike [`Model`], this distinguishes counters from sets.
     #[must_use]
     pub const fn model_names(&self) -> (&'static str, Text) {
         match self.total {
@@ -212,7 +214,8 @@ impl History {
         }
     }
 
-    /// The node that has answered an operation, or else the one that was asked; `None` if the file does not say.
+    /// Returns the node that replied to an operation, falling back to the node that received it. Returns `None` if
+    /// the file names neither.
     pub(crate) fn node(&self, place: u32) -> Option<&str> {
         // Events that share a line cannot be told apart.
         let named = |line: u32| {
@@ -224,7 +227,7 @@ impl History {
         end.and_then(named).or_else(|| named(call))
     }
 
-    /// Starts the same check, to be carried out step by step.
+    /// Starts a linearizability check that the caller advances incrementally.
     #[must_use]
     pub fn checking(&self, budget: Budget) -> Checking {
         match &self.total {
@@ -233,13 +236,14 @@ impl History {
         }
     }
 
-    /// Why the history is not linearizable, or where this is undecided; `None` if it is linearizable.
+    /// Explains why the history is not linearizable, or where the check was inconclusive. Returns `None` if it is
+    /// linearizable.
     #[must_use]
     pub fn sentence(&self, checked: &Checked, lang: Lang) -> Option<String> {
         self.sentence_with(self, checked, lang)
     }
 
-    /// The same sentence with other names.
+    /// Like `sentence`, but formats processes, keys and values with `names`.
     fn sentence_with(&self, names: &dyn Names, checked: &Checked, lang: Lang) -> Option<String> {
         match &checked.verdict {
             Verdict::Not(failure) => Some(self.reasons(failure, names, lang)),
@@ -248,7 +252,7 @@ impl History {
         }
     }
 
-    /// A sentence that names undecided stretches by their keys and lines.
+    /// Describes the ranges in which the check was inconclusive, by key and line numbers.
     fn doubted(&self, doubts: &[Doubt], names: &dyn Names, lang: Lang) -> String {
         let line = |event: Event| {
             let (call, end) = self.lines[event.place as usize];
@@ -305,7 +309,7 @@ impl Names for History {
     fn span(&self, place: u32, lang: Lang) -> String {
         let (from, to) = self.lines.get(place as usize).copied().unwrap_or_default();
         let events = self.calls.get(place as usize).and_then(|call| Some((call.called, call.returned?.0)));
-        // A JSON array may stand on a single line.
+        // A JSON array may be on a single line, so use event numbers instead.
         if let Some((from, to)) = events.filter(|_| to == Some(from)) {
             return said!(lang, "events {from}–{to}", from, to);
         }
@@ -316,7 +320,6 @@ impl Names for History {
     }
 }
 
-/// Runs a check to its end.
 fn finish(checking: &mut Checking) -> Checked {
     loop {
         if let Some(checked) = checking.advance(u64::MAX) {
@@ -329,8 +332,8 @@ fn finish(checking: &mut Checking) -> Checked {
 ///
 /// # Errors
 ///
-/// If the text is not a history, is cut off, has answers without calls, or has more than [`OPERATIONS_MAX`]
-/// operations. The message names the line and what was expected.
+/// Fails if the text is not a history, is truncated, has replies without calls, or has more than [`OPERATIONS_MAX`]
+/// operations. The error names the line and what was expected.
 ///
 /// ```
 /// use quorate::check::linear::{Budget, Verdict};
@@ -401,7 +404,7 @@ pub(crate) fn read_text(text: &str, options: &Options) -> Result<History, BadHis
     Ok(History { format_name, unended, ..history })
 }
 
-/// Passes all events of a text to a builder. `first` is its first line.
+/// Parses all events in `text` and adds them to a new builder. `first` is the first line of the text.
 fn build(
     text: &str,
     first: &str,

@@ -1,11 +1,10 @@
-//! What the reader of a history is told besides its text.
+//! Options for parsing a history.
 
 use super::Format;
 use super::edn::Reader;
 use super::value::Value;
 use crate::check::linear::Model;
 
-/// The name of the model of a number that is added to and read.
 pub(super) const COUNTER: &str = "counter";
 
 /// How to read a history. By default, everything is inferred from the file.
@@ -23,20 +22,22 @@ pub struct Options {
     /// The format of the file.
     pub format: Option<Format>,
     pub(super) model: Option<Model>,
-    /// Whether the model is a counter, which is read like a set.
+    /// Whether the model is a counter, which is parsed like a set.
     pub(super) is_counter: bool,
-    /// The initial value as it is [shown](Value::shown), or `None` for nil, if one is given.
+    /// The initial value in its [display form](Value::shown). `Some(None)` means nil, and `None` means that no
+    /// value was specified.
     pub(super) initial: Option<Option<String>>,
 }
 
 impl Options {
-    /// The names that [`Options::with_model`] knows.
+    /// Returns the names that [`Options::with_model`] accepts.
     #[must_use]
     pub fn models() -> Vec<&'static str> {
         Model::ALL.into_iter().map(Model::name).chain([COUNTER]).collect()
     }
 
-    /// Sets the model; `None` if none has this name.
+    /// Sets the kind of object that the history is checked against, such as a register or counter. Returns `None`
+    /// if the name is unknown.
     #[must_use]
     pub fn with_model(self, name: &str) -> Option<Self> {
         let is_counter = name == COUNTER;

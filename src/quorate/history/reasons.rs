@@ -1,14 +1,14 @@
-//! Sentences that say why a history is not linearizable, beyond the operations that contradict each other.
+//! Explains why a history is not linearizable, adding context to the list of conflicting operations.
 
 use super::History;
 use super::totals::{Total, range};
 use crate::check::linear::{Answer, Call, Datum, Doing, Failure, Model, Names, deed};
 use crate::model::{Lang, said};
 
-/// The most operations that one sentence sets against each other.
+/// The maximum number of conflicting operations that one sentence lists.
 const NAMED_MAX: usize = 7;
 
-/// The value that an operation found in a register.
+/// Returns the register value that a read or a successful compare-and-set observed.
 fn found(call: &Call) -> Option<Datum> {
     match (call.doing, call.returned?.1) {
         (Doing::Read, Answer::Value(value)) | (Doing::Cas { expect: value, .. }, Answer::Done) => Some(value),
@@ -29,21 +29,21 @@ fn end(call: &Call) -> u64 {
 }
 
 impl History {
-    /// The other operations on the key of a failure that were called before it showed.
+    /// Returns the other operations on the failing key that were called before the failing operation returned.
     fn before(&self, failure: &Failure) -> impl Iterator<Item = (u32, &Call)> {
         let (place, stuck) = (failure.stuck, self.calls[failure.stuck as usize]);
         let begun = (0..).zip(&self.calls).take_while(move |(_, call)| call.called < end(&stuck));
         begun.filter(move |(other, call)| call.key == stuck.key && *other != place)
     }
 
-    /// The last write of the value that the wrong answer found; `None` if nobody wrote it.
+    /// Returns the index of the last call that wrote the value observed by the non-linearizable operation, or
+    /// `None` if no call wrote it.
     #[must_use]
     pub fn writer(&self, failure: &Failure) -> Option<u32> {
         let value = found(&self.calls[failure.stuck as usize])?;
         self.before(failure).filter(|(_, call)| written(call) == Some(value)).last().map(|(place, _)| place)
     }
 
-    /// The sentences about a failure.
     pub(super) fn reasons(&self, failure: &Failure, names: &dyn Names, lang: Lang) -> String {
         let model = self.object.model();
         let told = |place: u32| {
@@ -116,7 +116,7 @@ impl History {
         sentences.join(lang.marks().space)
     }
 
-    /// Names a write of the value that was found which was reported to have failed.
+    /// Describes a write of the observed value that was reported as failed, if there is one.
     fn failed_writer(&self, stuck: &Call, names: &dyn Names, lang: Lang) -> Option<String> {
         let value = found(stuck).filter(|value| *value != self.object.initial())?;
         let is_writer =
@@ -126,7 +126,7 @@ impl History {
         Some(said!(lang, "The write of {value} on line {line} was reported to have failed.", value, line))
     }
 
-    /// What is wrong with the read of a whole set or counter.
+    /// Explains what is wrong with a read of a whole set or a counter.
     fn total_reason(&self, failure: &Failure, names: &dyn Names, lang: Lang) -> Option<String> {
         let stuck = &self.calls[failure.stuck as usize];
         let value = found(stuck).filter(|_| self.object.model() == Model::Set)?;

@@ -1,30 +1,30 @@
-//! A value of EDN or JSON, and the text by which it is compared and shown.
+//! EDN and JSON values, and the canonical text that is used to compare and display them.
 
 use super::edn::Reader;
 use serde::de::{Deserialize, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use std::borrow::Cow;
 use std::fmt;
 
-/// A value.
+/// A parsed EDN or JSON value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Value<'a> {
     #[default]
     Nil,
     /// An integer that fits in an `i64`, in its shortest decimal form.
     Whole(Cow<'a, str>),
-    /// Any other number, `true`, `false`, a character or a symbol, spelled in one way for each value.
+    /// Any other number, a boolean, a character or a symbol, in canonical form.
     Word(Cow<'a, str>),
     Text(Cow<'a, str>),
     /// A keyword, without its colon.
     Keyword(&'a str),
-    /// A list or a vector; Clojure holds them equal.
+    /// A list or a vector, which Clojure treats as equal.
     List(Vec<Self>),
     Set(Vec<Self>),
     Map(Vec<(Self, Self)>),
 }
 
 impl<'a> Value<'a> {
-    /// The name of a keyword, or a text.
+    /// Returns the text of a keyword or string.
     pub(super) fn name(&self) -> Option<&str> {
         match self {
             Self::Keyword(name) => Some(name),
@@ -33,19 +33,19 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The fields of a map; none if this is not a map.
+    /// Returns the entries of a map, or an empty slice for any other value.
     pub(super) fn fields(&self) -> &[(Self, Self)] {
         if let Self::Map(fields) = self { fields } else { &[] }
     }
 
-    /// The value of a field, in any letter case; `None` if the map does not have it, or this is not a map.
+    /// Looks up a field, ignoring case. Returns `None` if the field is missing or this is not a map.
     pub(super) fn get(&self, name: &str) -> Option<&Self> {
         let named = || self.fields().iter().filter_map(|(key, value)| Some((key.name()?, value)));
         let exact = named().find(|(key, _)| *key == name);
         exact.or_else(|| named().find(|(key, _)| key.eq_ignore_ascii_case(name))).map(|(_, value)| value)
     }
 
-    /// The items of a list of two.
+    /// Returns the items of a two-element list.
     pub(super) fn pair(&self) -> Option<(&Self, &Self)> {
         if let Self::List(items) = self
             && let [first, second] = items.as_slice()
@@ -55,8 +55,8 @@ impl<'a> Value<'a> {
         None
     }
 
-    /// The value as a text, which is the same for equal values only. A string has no quotes, unless it would
-    /// then look like another kind of value.
+    /// Returns the canonical text, which two values share only if they are equal. A string is quoted only if it
+    /// would otherwise look like another kind of value.
     #[inline]
     pub(super) fn shown(&self) -> Cow<'_, str> {
         match self {
@@ -68,13 +68,13 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The same, but `None` for nil.
+    /// Returns the canonical text, or `None` for nil.
     #[inline]
     pub(super) fn given(&self) -> Option<Cow<'_, str>> {
         (!matches!(self, Self::Nil)).then(|| self.shown())
     }
 
-    /// The value in EDN, with sets and maps sorted.
+    /// Formats the value as EDN, with sets and maps sorted.
     fn written(&self) -> String {
         let sorted = |mut items: Vec<String>, between: &str| {
             items.sort_unstable();
@@ -96,7 +96,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// A number, `nil`, `true`, `false` or a symbol of EDN. As in Clojure, `1N` is 1, and `1.0` is not.
+    /// Parses an EDN number, boolean, symbol or `nil`. As in Clojure, `1N` equals 1, but `1.0` does not.
     pub(super) fn of_word(word: &'a str) -> Self {
         if let Ok(number) = word.parse() {
             let is_shortest = word.len() == 1 || !word.starts_with(['+', '-', '0']);
@@ -122,9 +122,9 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// A number, `null`, `true` or `false` of JSON. A whole number keeps all its digits, however it is written.
+    /// Parses a JSON number, boolean or `null`. An integer keeps all its digits, regardless of its notation.
     pub(super) fn of_json_word(word: &'a str) -> Self {
-        /// The most zeros that an exponent is spelled out with.
+        /// The maximum number of zeros that an exponent is expanded to.
         const ZEROS_MAX: usize = 1_000;
         if word == "null" {
             return Self::Nil;
@@ -149,7 +149,8 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The JSON value with which a text begins, and its length in bytes; `None` if the text is blank.
+    /// Parses the JSON value at the start of `text`. Returns the value and its length in bytes, or `None` if the
+    /// text is blank.
     pub(super) fn of_json(text: &'a str) -> Option<serde_json::Result<(Self, usize)>> {
         let mut values = serde_json::Deserializer::from_str(text).into_iter();
         let error = match values.next()? {
@@ -157,7 +158,7 @@ impl<'a> Value<'a> {
             Err(error) if error.to_string().starts_with(INEXACT) => error,
             Err(error) => return Some(Err(error)),
         };
-        // serde_json rounds large numbers, so it only checks the syntax of a value that has one.
+        // serde_json rounds large numbers, so a value that contains one uses it only for the syntax check.
         let mut checked = serde_json::Deserializer::from_str(text).into_iter::<IgnoredAny>();
         Some(checked.next()?.and_then(|_| {
             let length = checked.byte_offset();
@@ -183,12 +184,12 @@ fn is_ambiguous(text: &str) -> bool {
         || text.starts_with([':', '[', '{', '#', '"', '\'', '\\'])
 }
 
-/// A [shown](Value::shown) value without the quotes that mark it as a string.
+/// Removes the quotes that mark a value's [canonical text](Value::canonical_text) as a string.
 pub(super) fn unquoted(shown: &str) -> &str {
     shown.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(shown)
 }
 
-/// serde_json's error for a number beyond `f64`, and ours for one that `f64` may have rounded.
+/// The error message for a number that overflows `f64` (from serde_json) or may have been rounded (from our visitor).
 const INEXACT: &str = "number out of range";
 
 /// Reads JSON, in which 2 and 2.0 are the same number.

@@ -1,4 +1,4 @@
-//! The texts under which each item is found, and their weights.
+//! Builds the search index from the texts that describe each item, and assigns their ranking weights.
 
 use super::index::{Index, LABEL};
 use super::{Item, Kind, items, text};
@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 const SYSTEM: f64 = 11.0;
 const PROTOCOL: f64 = 10.5;
 const TOPIC: f64 = 10.0;
-/// How much less a topic weighs for each further scenario that is listed for it.
+/// The amount by which a topic's weight decreases for each successive scenario listed under it.
 const TOPIC_STEP: f64 = 0.5;
 const TITLE: f64 = 8.0;
 const DESCRIPTION: f64 = 3.0;
@@ -51,7 +51,7 @@ pub(super) fn index() -> Index {
     index
 }
 
-/// Gives a weight to the item with this name, or to all items of this family.
+/// Pairs `weight` with the index of each item that is called `name` or whose name starts with `name/`.
 fn named(all: &[Item], name: &str, weight: f64) -> Vec<(usize, f64)> {
     let is_named = |item: &Item| item.name == name || item.name.split('/').next() == Some(name);
     (0..all.len()).filter(|place| is_named(&all[*place])).map(|place| (place, weight)).collect()
@@ -74,7 +74,8 @@ fn add_scenario(index: &mut Index, scenario: &Scenario, place: usize) {
     }
 }
 
-/// A protocol's name and keywords lead to all of its scenarios. Its other vocabulary leads to its introduction.
+/// Indexes a protocol's name and keywords for all its scenarios, and its other vocabulary for its introductory
+/// scenario only.
 fn add_protocol(index: &mut Index, entry: &Entry, all: &[Item]) {
     let (spec, scenarios) = (entry.spec, entry.scenarios);
     let each = |weight| scenarios.iter().flat_map(|(name, _)| named(all, name, weight)).collect::<Vec<_>>();

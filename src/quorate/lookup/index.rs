@@ -4,18 +4,20 @@ use super::query::{Dictionary, Query, Reading, Word};
 use super::text::{self, is_chinese};
 use std::collections::BTreeMap;
 
-/// The least weight of a label, which is a passage that names an item or its topic.
+/// The minimum weight of a label, which is a passage that names an item or its topic.
 pub(super) const LABEL: f64 = 6.0;
-/// The share of a query that complete labels must cover if the rest of the query does not match.
+/// The fraction of a query that an item's fully matched names, titles or topics must cover for the item to be
+/// listed when the rest of the query does not match.
 const NAMED_LEAST: f64 = 0.33;
-/// The share of the best score that such a partial match must reach.
+/// The fraction of the best score that an item needs if it matches only part of the query.
 const PARTIAL_LEAST: f64 = 0.6;
-/// The same for a full match. This drops passing mentions when other items are about the query.
+/// The fraction of the best score that an item needs if it matches the whole query. This filters out passing
+/// mentions when better results exist.
 const FULL_LEAST: f64 = 0.06;
 
-/// A text that describes some items.
+/// An indexed text that describes one or more search items.
 struct Passage {
-    /// The position of each item, and the weight of the text for that item.
+    /// The search items that this text describes, as (item index, ranking weight).
     items: Vec<(usize, f64)>,
     /// The number of distinct terms.
     terms: usize,
@@ -25,15 +27,15 @@ struct Passage {
 pub(super) struct Index {
     pub words: Dictionary,
     passages: Vec<Passage>,
-    /// The passages that contain each term.
+    /// Maps each search term to the indices of the passages that contain it.
     postings: BTreeMap<String, Vec<usize>>,
 }
 
-/// How well an item matches one unit of a query.
+/// How well an item matches one unit (a word or a Chinese character) of a query.
 #[derive(Clone, Copy, Default)]
 struct Match {
     strength: f64,
-    /// Whether the unit is part of a label that the query contains completely.
+    /// Whether this query word or character belongs to a name, title or topic that appears in full in the query.
     is_named: bool,
 }
 
@@ -57,7 +59,8 @@ impl Index {
         self.passages.push(Passage { items: items.to_vec(), terms });
     }
 
-    /// Returns the score of each item, which is 0 if it does not match. Units that match few items count more.
+    /// Returns the relevance score of each search item, which is 0 if it does not match. Query words that match few
+    /// items count more.
     pub(super) fn scores(&self, query: &Query, items: usize) -> Vec<f64> {
         let matches = self.matches(query, items);
         let importance = |(unit, size): (usize, &f64)| {
@@ -80,7 +83,7 @@ impl Index {
         scores.into_iter().map(|(score, least)| if score >= least * best { score } else { 0.0 }).collect()
     }
 
-    /// Finds each item's best match for each unit. A passage counts more, the more it and the query cover each other.
+    /// Finds each item's best match for each query unit. A passage scores higher the more it overlaps with the query.
     fn matches(&self, query: &Query, items: usize) -> Vec<Vec<Match>> {
         let mut hits: Vec<Vec<&Reading>> = vec![Vec::new(); self.passages.len()];
         for reading in &query.readings {
@@ -109,7 +112,7 @@ impl Index {
     }
 }
 
-/// The share of a query that the selected units make up.
+/// Returns the fraction of a query made up of the words and Chinese characters whose indices satisfy `is_selected`.
 fn share(query: &Query, is_selected: impl Fn(usize) -> bool) -> f64 {
     let selected = query.sizes.iter().enumerate().filter(|(unit, _)| is_selected(*unit));
     selected.map(|(_, size)| size).sum::<f64>() / query.sizes.iter().sum::<f64>().max(f64::MIN_POSITIVE)

@@ -3,8 +3,8 @@
 //! `corpus` collects the texts of each item, `text` splits them into terms, and `index` stores and ranks them.
 //! `query` lists the terms that the typed words may stand for. All languages are searched at once.
 //!
-//! To make a scenario findable under another name, add that name to `topics.list`. Protocols that people look for in
-//! vain are in `absent.list`.
+//! To make a scenario searchable by another name, add that name to `topics.list`. Protocols that users may search
+//! for but Quorate does not simulate are in `absent.list`.
 
 crate::model::translations!(crate::lookup);
 
@@ -23,27 +23,27 @@ pub use notes::notes;
 use query::Query;
 use std::sync::OnceLock;
 
-/// Something that can be opened by name.
+/// A searchable scenario, exercise or example cluster.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Item {
     /// The name on the command line and in links.
     pub name: String,
-    /// The title.
+    /// The item's title, as shown in the search results.
     pub title: &'static str,
-    /// What the name opens.
+    /// The kind of item, with its content.
     pub kind: Kind,
 }
 
 impl Item {
-    /// The numbers of the figures that its title or description cites.
+    /// Returns the numbers of the figures that the item's title or description cites.
     fn figures(&self) -> Vec<u32> {
         let Kind::Scenario(it) = self.kind else { return Vec::new() };
         [&it.title, &it.text].into_iter().flat_map(|words| text::figures(words.get(Lang::En))).collect()
     }
 }
 
-/// The kinds of items.
+/// The kind of a search item.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
     /// A gallery scenario.
@@ -66,8 +66,8 @@ pub fn items(lang: Lang) -> Vec<Item> {
         .collect()
 }
 
-/// Returns the items that match a query, the best first. An item whose name or title contains the query always matches,
-/// except that part of a name with its slash, such as `raft/`, matches only names.
+/// Returns the items that match a query, best match first. An item always matches if its name or title contains the
+/// query. However, a partial name with a slash, such as `raft/`, matches only names.
 #[must_use]
 pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     static INDEX: OnceLock<Index> = OnceLock::new();
@@ -89,7 +89,7 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
         let title = item.title.to_lowercase();
         // The number in "figure 2" must not match a "two" in the story of another figure.
         let fits = figures.is_empty() || item.figures().iter().any(|own| figures.contains(own));
-        // Exercises have general titles, which a story explains better.
+        // An exact title match does not put an exercise first, because a story explains such general topics better.
         if item.name == query || title == query && !matches!(item.kind, Kind::Exercise) {
             found.push((f64::INFINITY, item));
         } else if !is_name && nearest.contains(&item.name.as_str()) {
@@ -102,7 +102,8 @@ pub fn search(query: &str, lang: Lang) -> Vec<Item> {
     found.into_iter().map(|(_, item)| item).collect()
 }
 
-/// Returns the real system that a query names or begins to name, if `story` is the closest match for that system.
+/// Returns the real system whose name, or a prefix of it, appears in the query, if `story` is the closest scenario
+/// for that system.
 #[must_use]
 pub fn named_system(query: &str, story: &Scenario) -> Option<&'static str> {
     let words = text::words(query);

@@ -1,11 +1,11 @@
-//! Answers that a list of scenarios cannot give: that a protocol is absent, or that a topic is a feature of a view.
+//! Notes above the search results, which say that a protocol is not simulated or that a topic is covered by a view.
 
 use super::query::LENGTH_MAX;
 use super::text::{self, is_chinese};
 use crate::model::{Lang, said};
 use crate::scenario::find;
 
-/// The length from which a name is recognised although it is unfinished or has a typo.
+/// The minimum length at which an incomplete or misspelled name is still recognised.
 const DISTINCT_LEAST: usize = 9;
 const CLOCKS: &str = "Lamport clock, Lamport's clock, Lamport timestamp, logical clock, logical time, vector clock, \
                       Lamport 时钟, Lamport 时间戳, 兰伯特时钟, 逻辑时钟, 向量时钟, 矢量时钟";
@@ -35,7 +35,7 @@ pub fn notes(query: &str, lang: Lang) -> Vec<String> {
     absent(query).filter_map(absence).chain(clocks).collect()
 }
 
-/// The closest scenario and the names of each absent protocol that a query mentions.
+/// Returns the closest scenario and the names of each unsupported protocol that a query mentions.
 pub(super) fn absent(query: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let all = text::lines(include_str!("absent.list")).filter_map(|line| line.split_once(": "));
     all.filter(|(_, names)| mentions(query, names))

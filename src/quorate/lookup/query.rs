@@ -4,23 +4,24 @@ use super::text::{self, is_chinese};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The number of characters of a query that are read.
+/// The maximum query length in characters. The rest is ignored.
 pub(super) const LENGTH_MAX: usize = 200;
-/// The most words that are joined into one, or that one word is split into.
+/// The maximum number of words that are joined into a compound or split from one.
 const COMPOUND_MAX: usize = 4;
-/// The confidence in a completed or corrected word.
+/// The factor by which a match's score is multiplied if the query word had to be completed or spell-corrected.
 const GUESS: f64 = 0.6;
 
 /// A word or a pair of Chinese characters that occurs in the index.
 pub(super) struct Word {
     pub term: String,
-    /// Whether it occurs in a label. Only these words are used as corrections, so that unrelated queries find nothing.
+    /// Whether the word occurs in a label, such as a title or topic. Only these words are used to correct typos, so
+    /// that unrelated queries find nothing.
     pub is_in_label: bool,
 }
 
 pub(super) type Dictionary = BTreeMap<String, Word>;
 
-/// A term that some units of a query may stand for.
+/// An index term that a range of the query's words or characters may stand for.
 pub(super) struct Reading {
     pub term: String,
     pub units: Range<usize>,
@@ -30,7 +31,7 @@ pub(super) struct Reading {
 /// A query as a sequence of units, which are words and Chinese characters.
 #[derive(Default)]
 pub(super) struct Query {
-    /// The size of each unit in words. A Chinese character counts as half a word.
+    /// The length in words of each token of the query, which is 1 for a word and 0.5 for a Chinese character.
     pub sizes: Vec<f64>,
     pub readings: Vec<Reading>,
 }
@@ -90,7 +91,8 @@ fn is_known(word: &str, known: &Dictionary) -> bool {
     text::terms(word).iter().all(|term| known.values().any(|other| other.term == *term))
 }
 
-/// The terms of the words that complete `word` or, if there are none and it is unknown, that correct it.
+/// Returns the terms of the completions of `word`. Falls back to spelling corrections if the word is unknown and
+/// has no completions.
 fn guesses(word: &str, known: &Dictionary) -> Vec<String> {
     let select = |fits: &dyn Fn(&str, &Word) -> bool| -> Vec<String> {
         known.iter().filter(|(text, it)| fits(text, it)).map(|(_, it)| it.term.clone()).collect()

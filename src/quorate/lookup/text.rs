@@ -20,7 +20,7 @@ static SYNONYMS: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
     synonyms
 });
 
-/// The lines of a vocabulary file, without comments.
+/// Returns the lines of a vocabulary file, skipping comments and empty lines.
 pub(super) fn lines(file: &str) -> impl Iterator<Item = &str> {
     file.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
@@ -61,14 +61,15 @@ fn split_figure(word: &str) -> [&str; 2] {
     if is_figure { [head, &word[head.len()..]] } else { [word, ""] }
 }
 
-/// The numbers of the figures that a text cites, as in "Figure 7", "fig. 7" or "图 7".
+/// Returns the numbers of the figures that a text cites, as in "Figure 7", "fig. 7" or "图 7".
 pub(super) fn figures(text: &str) -> Vec<u32> {
     let terms: Vec<_> = words(text).iter().flat_map(|word| terms(word)).collect();
     let cited = terms.windows(2).filter(|pair| pair[0] == stem("figure") || pair[0] == "图");
     cited.filter_map(|pair| pair[1].parse().ok()).collect()
 }
 
-/// The terms of one of the [`words`]. An ignored word has none, and only a Chinese run can have several.
+/// Returns the index terms for a word produced by [`words`]. A stop word has no terms, and only a run of Chinese
+/// characters can have several.
 pub(super) fn terms(word: &str) -> Vec<String> {
     let own = stem(word);
     let singular = word.strip_suffix('s').filter(|rest| rest.len() > 2).unwrap_or(word);
@@ -85,7 +86,8 @@ pub(super) fn terms(word: &str) -> Vec<String> {
 
 /// Removes English suffixes, so that "linearizable" and "linearisability" have the same stem.
 fn stem(word: &str) -> String {
-    /// Each step removes its first suffix that leaves at least this many letters.
+    /// The stemming steps, as (minimum stem length, suffixes). Each step removes the first suffix that leaves a
+    /// long enough stem.
     const STEPS: [(usize, &[&str]); 4] = [
         (3, &["ing", "ed", "s"]),
         (5, &["ly", "ment"]),

@@ -1,34 +1,34 @@
-//! What became of each voter's answer.
+//! Determines the outcome of a round for each voter.
 
 use super::vocabulary::Facts;
 use super::{Message, Part, Round, Rounds};
 use crate::model::{NodeId, NodeSet, Tone};
 use crate::sim::{Cluster, FaultSpec, Loss};
 
-/// What became of a voter's answer.
+/// How a voter responded in a round, or why no response arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Answer {
-    /// Its vote was counted. In a round without a tally, it received the request and did not refuse.
+    /// The vote was counted. In a round without a tally, the node received the request and did not reject it.
     Yes,
-    /// Its vote arrived after the round had ended.
+    /// The vote arrived after the round had ended.
     Late,
-    /// It refused.
+    /// The voter rejected the request.
     No,
-    /// The voter was down, or the asker was when the reply arrived.
+    /// The voter was down, or the requester was down when the reply arrived.
     Down,
-    /// The request or the reply met a cut link.
+    /// The request or the reply was dropped because the link was cut.
     Cut,
     /// The request or the reply was lost in another way.
     Lost,
-    /// Nothing has come back.
+    /// No reply has arrived yet.
     Waiting,
     /// The voter had not replied, and its disk was stalled.
     DiskStalled,
 }
 
 impl Answer {
-    /// Its name in JSON.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -53,8 +53,8 @@ impl Answer {
 }
 
 impl Rounds {
-    /// The answer of each node that can vote in a round or was asked, in the order of the nodes. The flag says that it was
-    /// the reply, and not the request, that did not arrive.
+    /// Returns the response of each node that can vote in a round or was sent a request, in node order. The flag is
+    /// true if the reply was lost rather than the request.
     #[must_use]
     pub fn answers(&self, round: &Round, run: &dyn Cluster) -> Vec<(NodeId, Answer, bool)> {
         let (trace, spec, tally) = (run.trace(), run.spec(), round.tally());
@@ -89,7 +89,8 @@ impl Rounds {
                     Answer::Waiting
                 }
             };
-            // The last attempt describes the voter. But a vote stays one, and a refusal stays until there is news.
+            // The last attempt determines the response. However, a late vote is final, and a pending retry does not
+            // replace a rejection.
             let known = answers[voter.index()].map(|(known, _)| known);
             let stays = known == Some(Answer::Late)
                 || answer == Answer::Waiting
@@ -121,7 +122,7 @@ impl Rounds {
         NodeId::all(answers.len()).filter_map(answer).collect()
     }
 
-    /// Whether a node is down at some record from one to the other.
+    /// Returns whether a node is down at any trace record from `from` to `until`.
     fn is_down(&self, node: NodeId, from: usize, until: usize) -> bool {
         let crashes = &self.crashes[node.index()];
         let before = crashes.partition_point(|(record, _)| *record <= from);
@@ -130,7 +131,7 @@ impl Rounds {
     }
 }
 
-/// Whether a reply is a vote for the entry of its round, and not only for earlier ones.
+/// Returns whether a reply acknowledges the log entry of its round, rather than only earlier entries.
 pub(crate) fn acknowledges(reply: &Message, round: &Round, run: &dyn Cluster) -> bool {
     let index = round.kind.and_then(|kind| Facts::of_message(run.spec(), reply.fact).index(kind));
     index.is_none() || index >= round.index

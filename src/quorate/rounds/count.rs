@@ -1,4 +1,4 @@
-//! The votes that an asker has and needs, by the quorum rule or write path that it had at that moment.
+//! Counts the votes that a requester has and needs, using its quorum rule or write path at the time.
 
 use super::reader::Reader;
 use super::vocabulary::Facts;
@@ -6,11 +6,11 @@ use super::{Part, RoundResult};
 use crate::model::rounds::{Needs, RoundKind};
 use crate::model::{NodeId, NodeSet, Phase, Rule, WritePath};
 
-/// The votes of a tally.
+/// The votes that a node has received and needs in a round.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Count {
-    /// The nodes whose answers were counted.
+    /// The nodes whose votes were counted.
     pub yes: NodeSet,
     /// The nodes that can vote.
     pub voters: NodeSet,
@@ -25,21 +25,22 @@ pub struct Count {
 }
 
 impl Count {
-    /// The votes of a voter.
+    /// Returns the number of votes that a voter has.
     #[must_use]
     pub fn weight_of(&self, node: NodeId) -> u32 {
         self.weights.as_ref().map_or(1, |rule| rule.weight_of(node).0)
     }
 
-    /// The count if each voter has one vote.
+    /// Creates a count in which each voter has one vote.
     fn by_heads(yes: NodeSet, voters: NodeSet, needed: u32) -> Self {
         let (yes, total) = (yes.and(voters), needed.max(voters.len() as u32));
         Self { yes, voters, votes: yes.len() as u32, needed, total, weights: None }
     }
 
-    /// The count by a rule, if the votes of `counted` came from `yes`.
+    /// Counts the weighted votes of the `counted` nodes under a quorum rule. `granted_by` holds the nodes that
+    /// actually sent those votes, and `among` the nodes that may vote.
     fn by_rule(rule: &Rule, phase: Phase, yes: NodeSet, counted: NodeSet, among: NodeSet) -> Self {
-        // Of a joint rule, the half that is not satisfied is shown.
+        // In joint consensus, show the configuration that has no quorum yet.
         let (votes, needed) = rule.own_count(phase, counted);
         if let Some(next) = rule.next().filter(|next| votes >= needed && !next.is_quorum(phase, counted)) {
             return Self::by_rule(next, phase, yes, counted, among);
@@ -62,7 +63,8 @@ impl Count {
 }
 
 impl Reader<'_> {
-    /// The write path of a node before the present event, or after it.
+    /// Returns which other nodes `node` needs in order to acknowledge a write, before the current event or, if
+    /// `is_after` is set, after it.
     fn write_path(&self, node: NodeId, is_after: bool) -> WritePath {
         let paths = self.run.write_paths();
         let now = paths[self.paths_read..].iter().take_while(|path| is_after && path.event == self.event);
@@ -76,14 +78,14 @@ impl Reader<'_> {
         !path.participants.is_empty() || path.replicas.1 > 0
     }
 
-    /// Gives a tally its result and its final count. `end` is the record of that result.
+    /// Sets the result and final count of a tally. `end` is the index of the trace record that decided the result.
     pub(super) fn settle(&mut self, round: usize, node: NodeId, mut result: RoundResult, end: Option<usize>) {
         let own = &self.out.rounds[round];
         let (Some(kind), Some(place)) = (own.kind, own.tallies.iter().position(|tally| tally.node == node))
         else {
             return;
         };
-        // A node does not count again when the weights change, so a round that it has not won keeps the earlier ones.
+        // A node does not recount when the weights change, so a round that it has not won keeps the old weights.
         let path =
             if result == RoundResult::Won { self.nodes[node.index()].path } else { own.tallies[place].path };
         let rule = path.map_or(self.run.rule(), |place| &self.run.write_paths()[place].rule);
@@ -95,7 +97,7 @@ impl Reader<'_> {
             && result == RoundResult::Won
             && count.votes < count.needed
         {
-            // The node has counted its own vote, although that still waits for the disk.
+            // The node has counted its own vote, although the vote is not on disk yet.
             count = self.count(round, node, kind, rule, yes.or(NodeSet::only(node)), result);
         }
         let reported = |name| Facts::of_rule(self.spec, self.trace.records()[end?].rule()?).get(name);
@@ -115,7 +117,8 @@ impl Reader<'_> {
         }
         if kind.needs == Needs::WritePath && result == RoundResult::Won {
             if own.start >= self.records.start && count.votes < count.needed {
-                // This write asks for less than the write path, which is that of the first client.
+                // This write needs fewer acknowledgements than the write path, which describes the first client's
+                // writes.
                 self.out.rounds[round].tallies.clear();
                 return;
             } else if count.needed == 0 || count.votes < count.needed {
@@ -148,13 +151,13 @@ impl Reader<'_> {
                 let counted = messages.clone().filter(|(_, message)| message.is_counted);
                 let counted = counted.map(|(id, message)| owner(id, message.from)).collect();
                 let owners: NodeSet = asked().map(|(id, message)| owner(id, message.to)).collect();
-                // The requests may still wait for the disk.
+                // The requests may still be waiting for a disk write.
                 let among = if owners.is_empty() { rule.voters() } else { owners };
                 Count::by_rule(rule, phase, yes, counted, among)
             }
             Needs::Everyone | Needs::Component => {
                 let voters = yes.or(asked().map(|(_, message)| message.to).collect());
-                // A twin and its original have one vote.
+                // A twin and its original share one vote.
                 let voters = rule.identities(voters);
                 Count { yes, ..Count::by_heads(rule.identities(yes), voters, voters.len() as u32) }
             }

@@ -10,7 +10,7 @@ use crate::model::rounds::{Needs, RoundKind};
 use crate::model::{Fact, NodeId, NodeSet, Span, Tone};
 use crate::sim::{Kind, Record};
 
-/// The number of unanswered messages of a node that replies are matched with.
+/// The maximum number of unanswered requests per node that are kept for matching replies.
 const UNANSWERED_MAX: usize = 256;
 /// The longest time between two messages of one broadcast. A real system sends them one after another.
 const BROADCAST: Span = Span::ms(1);
@@ -37,7 +37,7 @@ impl Reader<'_> {
         self.out.messages.len() - 1
     }
 
-    /// Adds a message that has no round yet to one, together with the message that it replies to.
+    /// Assigns a message, and the request that it answers, to a round unless they already have one.
     pub(super) fn join(&mut self, message: usize, round: usize) {
         for message in self.out.messages[message].request.into_iter().chain([message]) {
             if self.out.messages[message].round.is_none() {
@@ -47,7 +47,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The message that arrives in the present event. A heartbeat is added now that it matters, with its own cause.
+    /// Returns the message that arrives in the current event. If it was skipped as a heartbeat, adds it now, along
+    /// with the request that it replies to.
     pub(super) fn reveal_trigger(&mut self) -> Option<usize> {
         let sent = self.arrival()?;
         if let Some(known) = self.trigger() {
@@ -170,7 +171,8 @@ impl Reader<'_> {
         found.or_else(|| kind.opens.is_empty().then(|| self.open(kind, from, sent, subject)))
     }
 
-    /// Reads a reply that the protocol declares. Returns `None` if it only answers a heartbeat.
+    /// Records a sent reply and links it to its request and round. Returns the message's index, or `None` if it
+    /// only answers a heartbeat.
     fn on_reply(
         &mut self,
         place: usize,
@@ -216,7 +218,7 @@ impl Reader<'_> {
         message
     }
 
-    /// The unanswered request that a declared reply fits best.
+    /// Finds the unanswered request that best matches a reply declared by the protocol.
     fn request_of(&self, from: NodeId, to: NodeId, reply: Fact) -> Option<usize> {
         let (facts, trigger) = (Facts::of_message(self.spec, reply), self.trigger());
         let misfit = |request: usize| {
@@ -271,7 +273,7 @@ impl Reader<'_> {
             let mut open = unanswered.filter(|request| {
                 is_open_request(request) && self.vocabulary.parts(asked(request)).is_empty()
             });
-            // Of several open requests, a reply names its own by repeating its sequence number.
+            // If several requests are open, the reply's sequence number identifies the right one.
             let named = self.sequence_number(fact).and_then(|number| {
                 open.clone().find(|request| {
                     asked(request).code != fact.code && self.sequence_number(asked(request)) == Some(number)
@@ -289,7 +291,8 @@ impl Reader<'_> {
         Some(message)
     }
 
-    /// Makes a round without a tally of a message and the one before it, if they belong to one broadcast.
+    /// Groups a message and the sender's previous message into a round without a tally, if both belong to one
+    /// broadcast.
     fn group(&mut self, message: usize) {
         let own = self.out.messages[message];
         let Some(last) = self.nodes[own.from.index()].last_sent else { return };
@@ -313,7 +316,8 @@ impl Reader<'_> {
         self.join(message, round);
     }
 
-    /// The all-to-all round with this subject, which begins at `start` if there is none.
+    /// Returns the index of the all-to-all round identified by `subject`, such as a view and sequence number.
+    /// Creates the round at trace record `start` if necessary.
     pub(super) fn shared_round(
         &mut self,
         kind: &'static RoundKind,

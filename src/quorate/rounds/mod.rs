@@ -1,7 +1,8 @@
-//! Reads the rounds of a run from its trace: who asked, what became of each request and reply, the votes and the result.
+//! Reconstructs the rounds of a run from its trace: the requester, the outcome of each request and reply, the votes
+//! and the result.
 //!
-//! Each protocol [declares](crate::model::rounds) which of its messages and rules form a round. This layer implements no
-//! protocol's logic. A vote counts, and a round is won, where the asker's own rule in the trace says so.
+//! Each protocol [declares](crate::model::rounds) which of its messages and rules form a round. This layer contains
+//! no protocol logic. It counts a vote or marks a round as won only when the trace shows that the requester did so.
 //!
 //! Rounds are computed on demand from a window of the trace, so the simulator does no work for them. A flawed protocol
 //! shows the tally that its node really acted on. `tests/scenario/rounds.rs` compares the results with the quorum rule
@@ -41,55 +42,56 @@ pub struct Rounds {
     pub rounds: Vec<Round>,
     /// The messages. Heartbeats and their replies are included only if they decide something.
     pub messages: Vec<Message>,
-    /// For each node, the records at which it crashes (`true`) or starts.
+    /// For each node, its crashes and starts, as (trace record index, whether it is a crash).
     crashes: Vec<Vec<(usize, bool)>>,
-    /// The records that were read.
+    /// The range of trace records that was analysed.
     pub records: Range<usize>,
 }
 
-/// A node's question to others, with their answers.
+/// A request that a node sends to other nodes, together with their replies.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Round {
-    /// Its declaration; `None` for a broadcast that the protocol does not declare.
+    /// The protocol's declaration of this kind of round, or `None` for an undeclared broadcast.
     pub kind: Option<&'static RoundKind>,
-    /// The nodes that ask. Only an all-to-all round has several.
+    /// The nodes that send requests. Only an all-to-all round has several.
     pub askers: NodeSet,
-    /// The record with which it begins.
+    /// The index of the trace record at which the round begins.
     pub start: usize,
-    /// The rule with which the asker began it.
+    /// The protocol rule that the requester applied to start the round.
     pub opening: Option<Fact>,
-    /// Its first request.
+    /// The round's first request.
     pub request: Option<Fact>,
-    /// The index of the log entry that it replicates.
+    /// The index of the log entry that the round replicates.
     pub index: Option<u32>,
-    /// Its messages, as indices into [`Rounds::messages`].
+    /// The round's messages, as indices into [`Rounds::messages`].
     pub messages: Vec<usize>,
-    /// The asker's tally, or that of each receiver in an all-to-all round.
+    /// The requester's tally or, in an all-to-all round, one tally per receiver.
     pub tallies: Vec<Tally>,
     subject: Subject,
-    /// The last event in which a request was sent, and the receivers in that event.
+    /// The number of the last event in which this round's requests were sent, and the nodes that they were sent to.
     asked: (u32, NodeSet),
 }
 
-/// The values of [`RoundKind::subject`], as far as they are known.
+/// The values of [`RoundKind::subject`], such as the term, that identify a round. Unknown values are `None`.
 type Subject = [Option<u32>; 3];
 
 /// The votes that one node has counted in a round.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Tally {
-    /// The node that counts.
+    /// The node that counts the votes.
     pub node: NodeId,
-    /// The result.
+    /// How the round ended for this node.
     pub result: RoundResult,
-    /// The record of the result; `None` while the round is open.
+    /// The index of the trace record that decided the result, or `None` while the round is open.
     pub end: Option<usize>,
     /// The votes at the end of the round, or so far.
     pub count: Count,
-    /// The voters for each value. Only Byzantine nodes cause more than one.
+    /// Each value that received votes, with the nodes that voted for it. Only Byzantine nodes cause more than one
+    /// entry.
     by_value: Vec<(u32, NodeSet)>,
-    /// The entry in [`Cluster::write_paths`] with the rule by which the node last counted.
+    /// The index of the entry in [`Cluster::write_paths`] whose quorum rule the node last used to count.
     path: Option<usize>,
 }
 
@@ -97,18 +99,18 @@ pub struct Tally {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RoundResult {
-    /// The asker acted on a quorum.
+    /// The requester reached a quorum and acted on it.
     Won,
-    /// The answers ruled that out.
+    /// Rejections prevented the requester from winning the round.
     Refused,
-    /// The asker timed out, crashed or moved on.
+    /// The requester timed out, crashed or moved on.
     Abandoned,
-    /// The asker still waits.
+    /// The requester is still waiting for votes.
     Open,
 }
 
 impl RoundResult {
-    /// Its name in JSON.
+    /// Returns the name used in JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -120,46 +122,46 @@ impl RoundResult {
     }
 }
 
-/// A message, and its place in a round.
+/// A message from the trace, with its role in a round.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Message {
-    /// The record of its sending.
+    /// The index of the trace record in which the message was sent.
     pub sent: usize,
-    /// The record of its arrival or loss; `None` while it is in flight.
+    /// The index of the trace record in which the message arrived or was lost, or `None` while it is in flight.
     pub end: Option<usize>,
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Its kind and facts.
+    /// The message's kind and arguments.
     pub fact: Fact,
-    /// What it does.
+    /// The message's role in its round.
     pub part: Part,
-    /// Its round, as an index into [`Rounds::rounds`].
+    /// The message's round, as an index into [`Rounds::rounds`].
     pub round: Option<usize>,
-    /// The message that it replies to.
+    /// The index of the request that this message replies to.
     pub request: Option<usize>,
     /// Whether its receiver counted it as a vote.
     pub is_counted: bool,
 }
 
-/// What a message does.
+/// The role of a message in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Part {
-    /// It asks or tells, and is not a reply.
+    /// A request or notification, as opposed to a reply.
     Request,
-    /// It replies, and does not refuse.
+    /// A reply that does not reject the request.
     Grant,
-    /// It refuses.
+    /// A reply that rejects the request.
     Refusal,
-    /// It passes a reply on to a node that did not ask, such as a learner.
+    /// A copy of a reply for a node other than the requester, such as a learner.
     Copy,
 }
 
 impl Message {
-    /// Why it did not arrive.
+    /// Returns why the message was lost, or `None` if it arrived or is in flight.
     #[must_use]
     pub fn loss(&self, trace: &Trace) -> Option<Loss> {
         if let Detail::Vanish { why, .. } = trace.records()[self.end?].detail() { Some(why) } else { None }
@@ -167,18 +169,18 @@ impl Message {
 }
 
 impl Round {
-    /// The asker; `None` if there are several.
+    /// Returns the requester, or `None` unless there is exactly one.
     #[must_use]
     pub fn asker(&self) -> Option<NodeId> {
         self.askers.iter().next().filter(|_| self.askers.len() == 1)
     }
 
-    /// The values of the facts that tell the rounds of one asker apart, as far as they are known.
+    /// Returns the known values, such as the term, that distinguish this round from the requester's other rounds.
     pub(crate) const fn subject(&self) -> Subject {
         self.subject
     }
 
-    /// Whether each receiver has its own tally.
+    /// Returns whether this is an all-to-all round, in which each receiver counts the votes itself.
     #[must_use]
     pub fn is_all_to_all(&self) -> bool {
         self.kind.is_some_and(|kind| kind.is_all_to_all)
@@ -190,12 +192,12 @@ impl Round {
         self.kind.is_some_and(|kind| kind.is_all_to_all && kind.grants.is_empty())
     }
 
-    /// Whether a node has acted on a quorum.
+    /// Returns whether any node has reached a quorum in this round and acted on it.
     pub(crate) fn is_won(&self) -> bool {
         self.tallies.iter().any(|tally| tally.result == RoundResult::Won)
     }
 
-    /// The tally that describes the round: the first to be won, or else the one that came closest.
+    /// Returns the tally that represents the round: the first one to be won, or else the one with the most votes.
     #[must_use]
     pub fn tally(&self) -> Option<&Tally> {
         let won = self.tallies.iter().filter(|tally| tally.result == RoundResult::Won);
@@ -205,20 +207,20 @@ impl Round {
 }
 
 impl Rounds {
-    /// The rounds that begin within a range of records. The range must begin and end between events.
+    /// Finds the rounds that begin within a range of trace records. The range must begin and end between events.
     #[must_use]
     pub fn of(run: &dyn Cluster, records: Range<usize>) -> Self {
         reader::Reader::new(run, records.start).read(records)
     }
 
-    /// The same, with heartbeats read like any other message.
+    /// Like `from_records`, but treats heartbeats as ordinary messages.
     pub(crate) fn with_heartbeats(run: &dyn Cluster, records: Range<usize>) -> Self {
         let mut reader = reader::Reader::new(run, records.start);
         reader.vocabulary.reads_heartbeats = true;
         reader.read(records)
     }
 
-    /// The last record of a round: that of its result, or else the last one of its messages.
+    /// Returns the index of a round's last trace record, which is its result or, if it has no tally, its last message.
     #[must_use]
     pub fn last_record(&self, round: &Round) -> usize {
         if let Some(tally) = round.tally() {

@@ -1,4 +1,4 @@
-//! Reads a part of a trace, event by event.
+//! Scans a range of a trace, event by event, to reconstruct its rounds.
 
 use super::vocabulary::Vocabulary;
 use super::{Round, RoundResult, Rounds, Subject};
@@ -8,25 +8,26 @@ use crate::sim::{Cluster, Detail, Kind, Record, Sieve, Trace};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
-/// The number of ended rounds of a node, and of all-to-all rounds, that late messages are matched with.
+/// The number of recent rounds per node that are kept for matching late messages. The limit for all-to-all rounds
+/// is a multiple of it.
 pub(super) const RECENT_MAX: usize = 64;
 
 /// A node's role, its epoch and whether it leads.
 pub(super) type Standing = (u8, u32, bool);
 
-/// What the reader remembers about a node.
+/// The state that the reader tracks for each node.
 #[derive(Clone, Default)]
 pub(super) struct Node {
     pub standing: Standing,
-    /// The rounds in which it has an open tally, oldest first.
+    /// The indices of the rounds in which the node is still counting votes, oldest first.
     pub open: VecDeque<usize>,
-    /// The last rounds that it has asked, oldest first.
+    /// The most recent rounds that the node started, oldest first.
     pub recent: VecDeque<usize>,
-    /// The messages that it has received in this incarnation, and has not replied to.
+    /// The requests that the node has received in this incarnation and not yet replied to.
     pub unanswered: VecDeque<usize>,
-    /// The last message that it has sent, unless it has received one since.
+    /// The last message that the node sent, or `None` if it has received a message since.
     pub last_sent: Option<usize>,
-    /// Its entry in [`Cluster::write_paths`] before the present event.
+    /// The index of the node's entry in [`Cluster::write_paths`] before the current event.
     pub path: Option<usize>,
 }
 
@@ -37,21 +38,21 @@ pub(super) struct Reader<'a> {
     pub vocabulary: Vocabulary,
     pub out: Rounds,
     pub nodes: Vec<Node>,
-    /// The last all-to-all rounds, oldest first.
+    /// The most recent all-to-all rounds, oldest first.
     pub shared: VecDeque<usize>,
-    /// The messages, by the records of their sending.
+    /// Maps the index of each send record to the index of its message.
     pub by_record: BTreeMap<usize, usize>,
-    /// The present event, and its records.
+    /// The number of the event being read.
     pub event: u32,
     pub records: Range<usize>,
-    /// The messages that were replied to in the present event.
+    /// The requests that were replied to in the current event.
     pub answered: Vec<usize>,
-    /// The number of write paths before the present event.
+    /// The number of entries in the run's `write_paths` that precede the current event and have been processed.
     pub paths_read: usize,
 }
 
 impl<'a> Reader<'a> {
-    /// A reader that knows the roles and the health of the nodes before a record.
+    /// Creates a reader, initialised with each node's role and crash status just before record `start`.
     pub(super) fn new(run: &'a dyn Cluster, start: usize) -> Self {
         let (trace, spec, count) = (run.trace(), run.spec(), run.rule().nodes());
         let mut out = Rounds { crashes: vec![Vec::new(); count], ..Rounds::default() };
@@ -115,8 +116,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads the rules of an event before its messages, because a node may name the rule that opens a round after it has
-    /// sent the requests.
+    /// Processes the current trace event. Protocol rules are read before messages, because a node may record the
+    /// rule that opens a round after it has sent the requests.
     fn read_event(&mut self) {
         let trace = self.trace;
         let records = self.records.clone().zip(&trace.records()[self.records.clone()]);
@@ -145,17 +146,17 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The first record of the present event, which is its cause.
+    /// Returns the first record of the current event, which is the event's cause.
     pub(super) fn cause(&self) -> &'a Record {
         &self.trace.records()[self.records.start]
     }
 
-    /// The record of the sending of the message that arrives in the present event.
+    /// Returns the index of the send record of the message that arrives in the current event.
     pub(super) fn arrival(&self) -> Option<usize> {
         self.cause().sent().filter(|_| self.cause().kind == Kind::Arrive)
     }
 
-    /// That message, unless it is a heartbeat that has not mattered so far.
+    /// Returns the index of the message that arrives in the current event, unless it was skipped as a heartbeat.
     pub(super) fn trigger(&self) -> Option<usize> {
         self.by_record.get(&self.arrival()?).copied()
     }
@@ -190,7 +191,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Appends to a list that keeps only its last items.
+/// Appends an item, dropping the oldest item if the list is full.
 pub(super) fn remember(list: &mut VecDeque<usize>, item: usize, most: usize) {
     if list.len() == most {
         list.pop_front();

@@ -1,4 +1,4 @@
-//! Follows the rules with which nodes open rounds, count votes and end rounds.
+//! Updates tallies from the protocol rules in the trace that open rounds, count votes and end rounds.
 
 use super::reader::{RECENT_MAX, Reader, Standing, remember};
 use super::vocabulary::{Act, Facts, agree};
@@ -70,7 +70,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Begins a round of one asker.
+    /// Starts a round with a single requester, and returns its index.
     pub(super) fn open(
         &mut self,
         kind: &'static RoundKind,
@@ -87,7 +87,7 @@ impl Reader<'_> {
         round
     }
 
-    /// The tally of a node in a round, which begins now if there is none. `None` if the round counts nothing.
+    /// Returns a node's tally in a round, creating it if necessary, or `None` if the round counts no votes.
     fn tally(&mut self, round: usize, node: NodeId) -> Option<&mut Tally> {
         let (own, path) = (&mut self.out.rounds[round], self.nodes[node.index()].path);
         own.kind.filter(|kind| kind.needs != Needs::Nothing)?;
@@ -109,21 +109,22 @@ impl Reader<'_> {
         self.nodes[node.index()].open.retain(|other| *other != round);
     }
 
-    /// Begins a node's tally when it broadcasts its own vote, and counts that vote unless it is for no value.
+    /// Starts a node's tally when it broadcasts its own vote, and counts the vote unless it is nil.
     pub(super) fn add_own_vote(&mut self, round: usize, node: NodeId, value: Option<u32>) {
         if let Some(tally) = self.tally(round, node).filter(|tally| tally.end.is_none()) {
             value.into_iter().for_each(|value| _ = tally.add(node, value));
         }
     }
 
-    /// The round that a rule is about: that of the message that has just arrived, or else one with the rule's subject.
+    /// Returns the index of the round that a fired protocol rule refers to. This is the round of the message that
+    /// has just arrived, or else a round whose identifying values, such as the term, match the rule's arguments.
     fn target(&mut self, kind: &'static RoundKind, node: NodeId, rule: Facts, place: usize) -> Option<usize> {
         let (subject, trigger) = (rule.subject(kind), self.trigger());
         let fits =
             |round: &usize| self.is_of(*round, kind) && agree(self.out.rounds[*round].subject, subject);
         let caused_by = trigger.and_then(|trigger| self.out.messages[trigger].round).filter(fits);
-        // A node that asks again after a timeout or a restart also counts the replies to its earlier request,
-        // and a twin counts those to its original.
+        // A node that retries after a timeout or a restart also counts replies to its earlier request, and a twin
+        // counts replies to its original.
         let is_current = |round: &usize| {
             kind.is_all_to_all || self.result(*round, node).is_some_and(|own| own != RoundResult::Abandoned)
         };
@@ -157,7 +158,7 @@ impl Reader<'_> {
         let found = undecided()
             .find(|round| agree(self.out.rounds[*round].subject, current))
             .or_else(|| undecided().next());
-        // The node's own vote may still wait for its disk.
+        // The node's own vote may still be waiting for a disk write.
         let is_known = current.iter().take(kind.subject.len()).all(Option::is_some);
         found.or_else(|| is_known.then(|| self.shared_round(kind, current, place)))
     }
@@ -198,7 +199,7 @@ impl Reader<'_> {
         let value = value.filter(|_| !self.stays_refused(round, node, message.from));
         let path = self.nodes[node.index()].path;
         let Some(tally) = self.tally(round, node) else { return };
-        // A node that takes over a round keeps the replies to it, although it has given it up.
+        // A node that takes over a round keeps the replies, even though it had abandoned the round.
         let is_kept = kind.is_all_to_all && !kind.grants.is_empty() && tally.result != RoundResult::Won;
         if let Some(value) = value.filter(|_| tally.end.is_none() || is_kept) {
             tally.path = path;
@@ -211,7 +212,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether a node ignores the vote of a voter that has refused before: the weight that it reports has not grown.
+    /// Returns whether a node ignores a vote because the voter rejected it earlier. This is detected by the node's
+    /// reported weight not increasing.
     fn stays_refused(&self, round: usize, node: NodeId, voter: NodeId) -> bool {
         let (own, records) = (&self.out.rounds[round], &self.trace.records()[self.records.clone()]);
         let reported =
@@ -228,10 +230,10 @@ impl Reader<'_> {
         reported.is_some() && reported == known && own.messages.iter().any(is_refusal)
     }
 
-    /// Counts an acknowledgement for all open rounds up to its index.
+    /// Counts a follower's acknowledgement as a vote in every open replication round up to the acknowledged log index.
     fn count_entries(&mut self, kind: &'static RoundKind, node: NodeId, rule: Facts) {
         let voter = self.cause().peer;
-        // Without an index, it acknowledges all that the asker had when it sent the request.
+        // A reply without an index acknowledges all entries that the requester had when it sent the request.
         let asked_at = self
             .trigger()
             .and_then(|trigger| Some(self.out.messages[self.out.messages[trigger].request?].sent));
@@ -255,7 +257,7 @@ impl Reader<'_> {
         }
     }
 
-    /// The open rounds of a node that a rule ends.
+    /// Returns the indices of the node's open rounds that end when the given protocol rule fires.
     fn open_rounds(&self, kind: &RoundKind, node: NodeId, rule: Facts) -> Vec<usize> {
         let (subject, index) = ([rule.subject(kind)[0], None, None], rule.index(kind));
         let fits = |round: &usize| {
@@ -314,7 +316,7 @@ impl Reader<'_> {
         self.nodes[node.index()].unanswered.clear();
     }
 
-    /// Ends a round without a quorum. It is refused if one of its own refusals made the asker stop.
+    /// Ends a round without a quorum. The result is `Refused` if a rejection in this round made the requester stop.
     fn abandon(&mut self, round: usize, node: NodeId, place: usize) {
         let trigger = self.trigger().map(|trigger| &self.out.messages[trigger]);
         let is_refused =

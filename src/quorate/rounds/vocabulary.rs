@@ -1,11 +1,11 @@
-//! A protocol's declarations of rounds, looked up by the codes that its trace uses.
+//! Indexes a protocol's round declarations by the message and rule codes in its trace.
 
 use super::{Part, Subject};
 use crate::model::rounds::{NameList, RoundKind};
 use crate::model::{ArgKind, Fact, Spec, Tone};
 use crate::sim::{Kind, Sieve};
 
-/// What a rule does to a round. A rule that does several things does them in this order.
+/// The effect of a protocol rule on a round. Multiple effects are applied in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Act {
     Counts,
@@ -15,10 +15,10 @@ pub(super) enum Act {
     Opens,
 }
 
-/// The names and kinds of the facts of a message or rule.
+/// The names and kinds of the arguments of a message or rule.
 type Names = &'static [(&'static str, ArgKind)];
 
-/// A message or rule, with the names of its facts.
+/// A message or a fired protocol rule from the trace, whose arguments can be looked up by name.
 #[derive(Clone, Copy)]
 pub(super) struct Facts(Names, Fact);
 
@@ -47,7 +47,7 @@ impl Facts {
         self.typed(name).map(|(_, word)| word)
     }
 
-    /// The first fact that is a client's value.
+    /// Returns the first argument that is a client value.
     pub(super) fn value(self) -> Option<u32> {
         self.0.iter().zip(self.1.args).find(|((_, kind), _)| *kind == ArgKind::Value).map(|(_, word)| word)
     }
@@ -68,35 +68,35 @@ impl Facts {
         Some((first, first.saturating_add(self.get(log.count).unwrap_or(1)).saturating_sub(1)))
     }
 
-    /// The number of facts that both have, but with different values.
+    /// Counts the arguments that have the same name but different values in `self` and `other`.
     pub(super) fn differences(self, other: Self) -> usize {
         let own = self.0.iter().zip(self.1.args);
         own.filter(|((name, _), word)| other.get(name).is_some_and(|theirs| theirs != *word)).count()
     }
 }
 
-/// The kind and value of a message's fact.
+/// Returns the kind and value of a message's argument.
 pub(crate) fn message_fact(spec: &Spec, message: Fact, name: &str) -> Option<(ArgKind, u32)> {
     Facts::of_message(spec, message).typed(name)
 }
 
-/// The kind and value of a rule's fact.
+/// Returns the kind and value of a rule's argument.
 pub(crate) fn rule_fact(spec: &Spec, rule: Fact, name: &str) -> Option<(ArgKind, u32)> {
     Facts::of_rule(spec, rule).typed(name)
 }
 
-/// Whether two subjects agree in all that both of them know.
+/// Returns whether two round keys are equal in every position that is known in both.
 pub(super) fn agree(one: Subject, other: Subject) -> bool {
     one.iter().zip(other).all(|(one, other)| one.zip(other).is_none_or(|(one, other)| one == other))
 }
 
-/// The declarations that mention each message and rule.
+/// Maps each message and rule to the round declarations that mention it.
 pub(super) struct Vocabulary {
     messages: Vec<Vec<(&'static RoundKind, Part)>>,
     rules: Vec<Vec<(&'static RoundKind, Act)>>,
-    /// For each rule, whether a sequence diagram mentions it.
+    /// For each protocol rule, indexed by its code, whether sequence diagrams show a note when it fires.
     noted: Vec<bool>,
-    /// Whether heartbeats are read even if they decide nothing.
+    /// Whether heartbeats are treated as ordinary messages when reconstructing rounds, instead of being skipped.
     pub reads_heartbeats: bool,
 }
 
@@ -153,7 +153,7 @@ impl Vocabulary {
         self.noted.get(usize::from(rule.code)).is_some_and(|is_noted| *is_noted)
     }
 
-    /// A sieve for the records that can matter to a round, which skips the stretches that have only heartbeats.
+    /// Returns a filter for the records that can affect a round, so that ranges with only heartbeats are skipped.
     pub(super) fn sieve(&self, spec: &Spec) -> Sieve {
         let mut sieve = Sieve::of(&[Kind::Vanish, Kind::Role, Kind::Boot, Kind::Crash]);
         for (word, code) in spec.messages.iter().zip(0..=u8::MAX) {

@@ -1,9 +1,8 @@
-//! A second protocol that runs beside the first: two simulations with one clock, the same faults and the same
-//! clients.
+//! Side-by-side runs: two simulations that share a clock, faults and clients.
 //!
-//! [`Beside`] holds what belongs to the second protocol alone: thresholds, quorums, settings, interventions and
-//! claims. Everything else comes from the scenario and is the same for both. A [`Fork`] also has weights and faults of
-//! its own, so that two futures of one cluster can be compared.
+//! [`SecondProtocol`] holds the fields that are specific to the second protocol: thresholds, quorums, settings,
+//! manual actions and claims. Both runs share the rest of the scenario. A [`Fork`] also has its own weights and
+//! faults, so that two variants of one cluster can be compared.
 
 use super::format::document::{self, OF_PROTOCOL, Protocol};
 use super::format::fault::FAULTS;
@@ -17,33 +16,33 @@ use crate::quorum::{Rule, apart};
 use crate::sim::{Change, FaultSpec, Intervention, Network};
 use serde_json::Value;
 
-/// The part of a scenario that belongs to the second protocol alone.
+/// The configuration of the second protocol in a side-by-side scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Beside {
     /// The protocol; it may be the same as the first, with other settings.
     pub entry: &'static Entry,
     /// A threshold for each phase of the protocol.
     pub thresholds: Vec<u32>,
-    /// The quorums, if votes do not decide all of them.
+    /// The quorum system, or `None` if vote thresholds define all quorums.
     pub quorums: Option<Quorums>,
-    /// Its settings, switches and flaws.
+    /// The protocol's settings, switches and flaws.
     pub settings: Settings,
-    /// Whether timeouts happen only when triggered by hand.
+    /// Whether timers fire only when triggered manually.
     pub timers_by_hand: bool,
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<Change>,
-    /// Interventions in the second run.
+    /// The manual actions in the second run.
     pub interventions: Vec<Intervention>,
     /// Claims about the second run.
     pub claims: Vec<Claim>,
-    /// Weights and faults of its own; `None`: the same as for the first.
+    /// The second run's own weights and faults, or `None` if it shares the first run's.
     pub fork: Option<Fork>,
 }
 
-/// The name, weights and faults of a second run that does not share those of the first.
+/// The name, weights and faults of a second run that is configured independently of the first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Fork {
-    /// Its name; may be empty.
+    /// The name of the second run, which may be empty.
     pub name: String,
     /// The weight of each node.
     pub weights: Vec<u8>,
@@ -51,18 +50,19 @@ pub struct Fork {
     pub faults: Vec<Planned>,
 }
 
-/// The second run with all that belongs to it: a [`Fork`] has no place for the manners of its faults, or for pins.
+/// The complete configuration of the second run in a side-by-side comparison, including the fault details and
+/// explicitly set thresholds that a [`Fork`] cannot store.
 #[derive(PartialEq)]
 pub(crate) struct SecondRun {
     beside: Box<Beside>,
-    /// They replace the faults of its fork.
+    /// The second run's own faults, which are used instead of the `faults` field of its `Fork`.
     fork_faults: Vec<FaultSpec>,
-    /// Its pinned thresholds.
+    /// Which of the second run's quorum thresholds were set explicitly instead of being left at their defaults.
     as_written: AsWritten,
 }
 
 impl Beside {
-    /// Takes the fields of a scenario that belong to its protocol.
+    /// Extracts the protocol-specific fields of a scenario.
     #[must_use]
     pub(super) fn of(scenario: Scenario) -> Self {
         let Scenario { entry, thresholds, quorums, settings, timers_by_hand, changes, .. } = scenario;
@@ -82,14 +82,14 @@ impl Beside {
 }
 
 impl Scenario {
-    /// Another protocol under the same conditions: all stays that neither belongs to the protocol nor is said
-    /// about the run. A phase with the same name keeps its threshold, unless only one of the two tolerates liars, or
-    /// the copies of a key may have too few votes for it; the others get their usual one. If quorums would then miss
-    /// each other that did not before, all get their usual one.
+    /// Returns this scenario with a different protocol. Everything is kept except the protocol-specific fields and
+    /// the descriptions of the run. A phase with the same name keeps its threshold, unless only one of the
+    /// protocols tolerates Byzantine nodes or the replicas of a key may have too few votes to reach it. Other
+    /// phases get their default thresholds. If quorums that overlapped would become disjoint, all phases get their
+    /// defaults.
     ///
-    /// Interventions on messages and timers are dropped, as another protocol has others; requests proposed by
-    /// hand are kept. Timers run on their own. Claims are dropped, as they are about the first protocol. A
-    /// protocol that needs ordered links gets them.
+    /// Manual client requests are kept. Claims and manual actions on messages and timers are dropped, because they
+    /// refer to the old protocol. Timers fire automatically. Links become FIFO if the new protocol requires it.
     #[must_use]
     pub fn under(&self, entry: &'static Entry) -> Self {
         let mut plain = Self::plain(entry, 0);
@@ -128,7 +128,7 @@ impl Scenario {
             // Only Multi-Paxos can start from logs that have holes or are out of order.
             (other.logs, other.state) = Default::default();
         }
-        // Votes decide where its quorums cannot.
+        // Fall back to vote thresholds if the quorum system does not work for the new protocol.
         let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };
         if other.quorums_meet() || !self.quorums_meet() {
             return other;
@@ -136,7 +136,7 @@ impl Scenario {
         Self { quorums: None, thresholds: entry.spec.usual(&self.weights), ..other }
     }
 
-    /// Whether all quorums meet that must.
+    /// Returns whether all quorums that are required to overlap do so.
     fn quorums_meet(&self) -> bool {
         let rule = self.rule();
         self.spec().must_meet.iter().all(|pair| apart(&rule, pair.a, &rule, pair.b).is_none())
@@ -158,8 +158,8 @@ impl Scenario {
         kinds_of(&[Some(self.entry), second].into_iter().flatten().collect::<Vec<_>>())
     }
 
-    /// The links for these protocols: in order if one of them needs that, and without delays for messages that
-    /// none of them sends.
+    /// Adapts the network to these protocols. Links become FIFO if any protocol requires it, and delays for
+    /// messages that no protocol sends are removed.
     pub(crate) fn network_for(&self, entries: &[&Entry]) -> Network {
         let mut network = self.network.clone();
         network.fifo |= entries.iter().any(|entry| entry.fifo);
@@ -168,13 +168,14 @@ impl Scenario {
         network
     }
 
-    /// The second run, if there is one.
+    /// Returns the configuration of the second run in a side-by-side comparison, or `None` if the scenario has only
+    /// one run.
     pub(crate) fn second(&self) -> Option<SecondRun> {
         let (beside, as_written) = (self.beside.clone()?, self.as_written.swapped());
         Some(SecondRun { beside, fork_faults: self.fork_fault_specs(), as_written })
     }
 
-    /// Replaces the second run.
+    /// Sets or removes the second run of a side-by-side comparison.
     pub(crate) fn set_second(&mut self, second: Option<SecondRun>) {
         self.as_written.second = second.as_ref().map(|second| second.as_written.thresholds);
         let (beside, fork_faults) = second.map(|second| (second.beside, second.fork_faults)).unzip();
@@ -182,7 +183,8 @@ impl Scenario {
         self.set_fork_faults(fork_faults.unwrap_or_default());
     }
 
-    /// The scenario with another second run, or none, and the links that both need. A fork gets the first run's faults.
+    /// Returns a copy with the second run replaced or removed, and the network adapted to both protocols. A fork
+    /// inherits the first run's faults.
     fn paired(&self, beside: Option<Beside>) -> Self {
         let second = beside.as_ref().map_or(self.entry, |beside| beside.entry);
         let network = self.network_for(&[self.entry, second]);
@@ -199,21 +201,22 @@ impl Scenario {
         self.paired(Some(Beside::of(self.under(entry))))
     }
 
-    /// Puts the scenario beside itself. The second run can then get other weights, faults and settings.
+    /// Returns a copy whose second run duplicates the first. The second run can then be given different weights,
+    /// faults and settings.
     #[must_use]
     pub fn forked(&self) -> Self {
         let fork = Fork { weights: self.weights.clone(), ..Fork::default() };
         self.paired(Some(Beside { claims: Vec::new(), fork: Some(fork), ..Beside::of(self.clone()) }))
     }
 
-    /// The fork of this scenario, if a second run of the same protocol has conditions of its own.
+    /// Returns the fork, if the second run uses the same protocol and has its own weights and faults.
     #[must_use]
     pub fn fork(&self) -> Option<&Fork> {
         let beside = self.beside.as_ref().filter(|beside| beside.entry == self.entry)?;
         beside.fork.as_ref()
     }
 
-    /// The same scenario with the two protocols exchanged; `None` if there is no second one.
+    /// Returns a copy with the two protocols swapped, or `None` if there is no second protocol.
     #[must_use]
     pub fn swapped(&self) -> Option<Self> {
         let Beside {
@@ -255,7 +258,7 @@ impl Scenario {
         Some(other)
     }
 
-    /// The scenario without the second protocol.
+    /// Returns a copy without the second protocol.
     #[must_use]
     pub fn alone(&self) -> Self {
         let mut alone = self.paired(None);
@@ -276,7 +279,7 @@ pub(super) fn kinds_of(entries: &[&Entry]) -> Vec<&'static str> {
     each
 }
 
-/// The only field of `beside` that a document does not have itself.
+/// The only JSON key in `beside` that is not also a top-level key of a scenario file.
 const FORK: &str = "fork";
 
 forms! {
@@ -314,7 +317,7 @@ forms! {
     }
 }
 
-/// A fork as documents have it.
+/// The name, weights and faults of an independently configured second run, as stored in a scenario file's `fork` field.
 struct ForkFields {
     name: String,
     weights: Vec<u8>,
@@ -338,7 +341,8 @@ fn own_fields<'a>(place: &Place<'a>) -> Result<Fields<'a>, Refusal> {
     place.fields(&[&OF_PROTOCOL[..], &[FORK]].concat())
 }
 
-/// Reads only the name of the second protocol, and gives its plain scenario with the usual thresholds for `run`.
+/// Reads only the second protocol's name, and returns its default scenario with the default thresholds for the
+/// weights of `run`.
 pub(super) fn plain_second(place: &Place<'_>, run: &Scenario) -> Result<Scenario, Refusal> {
     let mut second = match place.is(Value::is_object) {
         true => document::plain(&own_fields(place)?, run.weights.len())?,

@@ -1,28 +1,29 @@
-//! The writer's own words for the values of a figure's control. [`crate::figure`] matches them with these values.
+//! Author-written captions for the values of a figure's control. [`crate::figure`] selects the caption for each value.
 
 use super::claims::claim::CLAIMS;
 use super::format::form::*;
 use super::{Claim, SAY_MAX};
 use serde_json::Value;
 
-/// The most captions of a scenario, and the most items in the `values` of one.
+/// The maximum number of captions in a scenario, and of items in a caption's `values`.
 const CAPTIONS_MAX: usize = 64;
-/// The most characters in a label or a name.
+/// The maximum length of a label or name, in characters.
 const LABEL_MAX: usize = 40;
 
 pub(super) const CAPTIONS: List<CaptionForm> = List(CaptionForm, 0, CAPTIONS_MAX);
 
-/// What a figure says at some values of its control.
+/// The text that a figure shows for certain values of its control.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct FigureCaption {
-    /// The values as they are written; `None` for all that no other caption has.
+    /// The control values that this caption covers, as written in the file. `None` covers all values that have no
+    /// other caption.
     pub(crate) values: Option<Value>,
-    /// The text of its only value on the control; empty for the value itself.
+    /// The name to show on the control if the caption covers a single value. If empty, the value itself is shown.
     pub(crate) name: Words,
-    /// Empty for the generated label.
+    /// The label in the outcome bar. If empty, a label is generated.
     pub(crate) label: Words,
-    /// `None` for the generated sentence, and empty for no sentence.
+    /// The sentence to show. `None` selects the generated sentence, and an empty text hides the sentence.
     pub(crate) say: Option<Words>,
     pub(crate) claims: Vec<Claim>,
 }

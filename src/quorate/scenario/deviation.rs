@@ -1,4 +1,4 @@
-//! Lists the edits that separate a copy from its original, and takes back any one of them.
+//! Lists the differences between an edited scenario and its original, and reverts them individually.
 
 use super::format::document::{copy_field, differs, unmarked};
 use super::format::marks::{ALIAS, SAID, SHOWN};
@@ -6,35 +6,35 @@ use super::{Parameter, Scenario};
 use crate::model::NodeId;
 use crate::sim::FaultSpec;
 
-/// The fields whose edits are listed item by item.
+/// The scenario fields for which each changed item is reported separately, instead of the field as a whole.
 const ITEMISED: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
 
 /// The index of an item in the original and in the copy. An item that was added or removed has only one.
 type Indices = (Option<usize>, Option<usize>);
 
-/// One way in which a copy differs from its original.
+/// One difference between an edited scenario and its original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deviation {
-    /// The number of nodes.
+    /// The number of nodes was changed.
     Nodes,
-    /// The weight of a node.
+    /// This node's weight was changed.
     Weight(NodeId),
-    /// The thresholds, beyond following the weights.
+    /// The quorum thresholds were changed, other than by automatic adjustment to new weights.
     Thresholds,
-    /// A setting, by its index.
+    /// A protocol setting was changed. Holds its index in the protocol's list of settings.
     Setting(usize),
-    /// A flaw, by its index.
+    /// A flaw (a deliberate protocol bug) was enabled or disabled. Holds its index in the protocol's list of flaws.
     Flaw(usize),
-    /// A fault. That of a site is given by its first node's.
+    /// A fault was added, removed or changed. A site-wide fault is identified by the fault of the site's first node.
     Fault(Indices),
-    /// An intervention.
+    /// A manual action was added, removed or changed.
     Intervention(Indices),
-    /// Any other field of the document.
+    /// The scenario field with this name was changed, and no other variant covers it.
     Field(&'static str),
 }
 
 impl Deviation {
-    /// Returns all deviations of a copy that has the protocol and the number of nodes of its original.
+    /// Returns all differences between `original` and `copy`, which must have the same protocol and number of nodes.
     #[must_use]
     pub fn all(original: &Scenario, copy: &Scenario) -> Vec<Self> {
         let (spec, [before, now]) = (copy.spec(), [&original.settings, &copy.settings]);
@@ -64,7 +64,7 @@ impl Deviation {
         all
     }
 
-    /// The parameter that it has set, if any.
+    /// Returns the parameter that this edit changed, if any.
     #[must_use]
     pub fn parameter(self, original: &Scenario, copy: &Scenario) -> Option<Parameter> {
         Some(match self {
@@ -93,8 +93,8 @@ impl Deviation {
         })
     }
 
-    /// Takes it back, unless it is about the nodes or a weight, which affect other fields. The result may name nodes that the
-    /// copy does not have.
+    /// Reverts this edit in `copy`. Does nothing for the node count or a weight, because they affect other fields.
+    /// The result may refer to nodes that the copy does not have.
     pub(crate) fn revert(self, original: &Scenario, copy: &mut Scenario) {
         let spec = copy.spec();
         match self {
@@ -136,7 +136,7 @@ fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
         .collect()
 }
 
-/// The faults, with those of all nodes of a site as one.
+/// Groups the faults so that each site-wide fault forms one group.
 fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultSpec>> {
     let (mut entries, mut groups) = (scenario.fault_specs(), Vec::new());
     while !entries.is_empty() {
@@ -160,7 +160,7 @@ fn changed_items<T: PartialEq>(original: &[T], copy: &[T], is_alike: fn(&T, &T) 
 fn restore<T: Clone + PartialEq>((before, now): Indices, original: &[T], copy: &mut Vec<T>) {
     now.into_iter().for_each(|index| drop(copy.remove(index)));
     if let Some(index) = before {
-        // It goes before the items that follow it in the original, so that the order is restored too.
+        // Insert the item before its original successors, to restore the order too.
         let next = copy.iter().position(|item| original[index + 1..].contains(item));
         copy.insert(next.unwrap_or(copy.len()), original[index].clone());
     }

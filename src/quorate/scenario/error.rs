@@ -1,34 +1,35 @@
-//! The reason for refusing a document or a link: one sentence, in either language, that names the place, what
-//! belongs there and what was found instead.
+//! The error for an invalid scenario file or link. Its localised message names the field, the expected value and
+//! the actual value.
 
 use super::Words;
 use crate::model::{Lang, said};
 use std::fmt;
 
-/// The refusal of a document or link. The previously opened document stays open.
+/// The error returned for an invalid scenario file or link. The previously opened scenario stays open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// The place, such as `faults[2].until`, or `#s` for a part of a link; empty for the whole document.
+    /// The path of the invalid field, such as `faults[2].until`, or `#s` for a part of a link. Empty for the whole
+    /// document.
     pub path: String,
-    /// The expected value, worded to follow "must be" and 应为; for an unknown field, the list of known ones.
+    /// The expected value, worded to follow "must be" and 应为. For an unknown field, this lists the known fields.
     pub expected: Words,
     /// The value that was found instead.
     pub found: Found,
 }
 
-/// The content of a place that was refused.
+/// What the input contained at the path of an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Found {
-    /// Nothing: the field is missing.
+    /// The field is missing.
     Nothing,
     /// A field with an unknown name.
     UnknownField,
-    /// A value, in the words that are shown for it.
+    /// An invalid value, formatted for display.
     Value(Words),
 }
 
 impl Refusal {
-    /// The refusal as a sentence.
+    /// Formats the error as a sentence.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         let expected = self.expected.get(lang);
@@ -71,7 +72,7 @@ fn spaced(text: &str, lang: Lang) -> String {
     format!("{space}{text}")
 }
 
-/// The sentence in English.
+/// Formats the error in English.
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.sentence(Lang::En))

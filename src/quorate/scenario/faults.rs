@@ -25,7 +25,7 @@ fn encode(specs: Vec<FaultSpec>) -> (Vec<Planned>, Manners) {
 }
 
 impl Scenario {
-    /// The manner of one of the scenario's faults.
+    /// Returns the variant of a fault, such as a clean shutdown or a power failure.
     #[must_use]
     pub fn manner(&self, fault: &Fault) -> Manner {
         self.manners()[0].of(fault, self.faults.iter().map(|planned| &planned.fault))
@@ -37,7 +37,7 @@ impl Scenario {
         self.manner(fault) == Manner::Clean
     }
 
-    /// Whether the protocol would still promise a property if a node lost power as well.
+    /// Returns whether the protocol would still guarantee a property if a node also lost power.
     #[doc(hidden)]
     #[must_use]
     pub fn promises_with_power_cut(&self, property: &str) -> bool {
@@ -130,8 +130,8 @@ impl Scenario {
         self.set_fork_faults(self.fork_fault_specs());
     }
 
-    /// The number of faults at the head of a list that are one fault of a whole site: they follow its nodes in order,
-    /// and differ in nothing else. It is 1 if there is no such site.
+    /// Returns how many faults at the start of the list form one site-wide fault, or 1 if they do not. Such faults
+    /// cover the site's nodes in order and are otherwise identical.
     pub(super) fn of_one_site(&self, faults: &[FaultSpec]) -> usize {
         let Some(first) = faults.first() else { return 1 };
         let site =
@@ -142,7 +142,8 @@ impl Scenario {
             .map_or(1, |site| site.nodes.len())
     }
 
-    /// The indices of the faults that a document gives as one with the fault at `place`.
+    /// Returns the index range of the site-wide fault that includes the fault at `place`, or just that index for
+    /// other faults.
     #[must_use]
     pub fn together(&self, place: usize) -> Range<usize> {
         let (entries, mut start) = (self.fault_specs(), 0);
@@ -155,7 +156,7 @@ impl Scenario {
         }
     }
 
-    /// Replaces a fault. If only its window changes, the other faults of its site follow.
+    /// Replaces a fault. If only its time window changes, the change applies to the whole site-wide fault.
     pub(crate) fn set_fault(&mut self, place: usize, fault: FaultSpec) {
         let Some(old) = self.fault_spec(place) else { return };
         let followers = if old.kind == fault.kind { self.together(place) } else { place..place + 1 };

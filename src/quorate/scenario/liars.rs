@@ -1,4 +1,5 @@
-//! Liars in a scenario: their twins, the lies that they can tell, and whether they can fork.
+//! The Byzantine nodes of a scenario: their twins, the messages that they can falsify, and whether they can cause a
+//! fork.
 
 use super::{Scenario, Words, words};
 use crate::catalogue::Entry;
@@ -6,38 +7,41 @@ use crate::model::{Lie, NODES_MAX, NodeId, NodeSet, Phase};
 use crate::quorum::{Thirds, fork_sides, thirds};
 
 impl Scenario {
-    /// The number of nodes that run, twins included. Faults, claims and clients can name each of them.
+    /// Returns the number of simulated nodes, including twins. Faults, claims and clients can refer to any of them.
     #[must_use]
     pub fn instances(&self) -> usize {
         self.weights.len() + self.twins.len()
     }
 
-    /// The twin of a node, if it has one.
+    /// Returns the ID of a Byzantine node's twin, which is a second instance with the same identity, or `None` if
+    /// it has no twin.
     #[must_use]
     pub fn twin(&self, node: NodeId) -> Option<NodeId> {
         self.twins.iter().position(|own| *own == node).map(|place| NodeId::at(self.weights.len() + place))
     }
 
-    /// Whether a node has no twin and is none, and the run has room for another.
+    /// Returns whether a node can be given a twin. It must not already have or be one, and the run must be below
+    /// the node limit.
     #[must_use]
     pub fn can_get_twin(&self, node: NodeId) -> bool {
         node.index() < self.weights.len() && !self.twins.contains(&node) && self.instances() < NODES_MAX
     }
 
-    /// Whether a node has a twin, or is one.
+    /// Returns whether a node is Byzantine, meaning that it has a twin or is a twin.
     #[must_use]
     pub fn is_liar(&self, node: NodeId) -> bool {
         self.twins.contains(&node) || (self.weights.len()..self.instances()).contains(&node.index())
     }
 
-    /// Whether a lie can be told here: a liar tells it, in a message that it signs itself.
+    /// Returns whether a lie is valid in this scenario. Its sender must be Byzantine and must be the signer of the
+    /// message.
     #[must_use]
     pub fn can_tell(&self, lie: Lie) -> bool {
         let Lie::Message { from, to, kind, .. } = lie else { return self.is_liar(lie.teller()) };
         self.is_liar(from) && to != from && to.index() < self.instances() && self.unsignable(kind).is_none()
     }
 
-    /// What a message should be for a liar to change it, if that of this name is not.
+    /// Returns the text for an error if a Byzantine node cannot falsify messages of this kind, or `None` if it can.
     pub(super) fn unsignable(&self, kind: &str) -> Option<Words> {
         let is_own = |entry: &Entry| {
             let spec = entry.spec;
@@ -52,30 +56,31 @@ impl Scenario {
         })
     }
 
-    /// Drops the lies that can no longer be told.
+    /// Removes the falsified messages that are no longer possible in this scenario.
     pub(crate) fn fit_lies(&mut self) {
         self.lies = self.lies.iter().copied().filter(|lie| self.can_tell(*lie)).collect();
     }
 
-    /// The pairs of phases whose quorums must meet.
+    /// Returns the pairs of phases whose quorums must overlap.
     fn meeting_phases(&self) -> Vec<(Phase, Phase)> {
         self.spec().must_meet.iter().map(|pair| (pair.a, pair.b)).collect()
     }
 
-    /// Who could halt the cluster by staying silent, and who could fork it by lying.
+    /// Returns which nodes could halt the cluster by staying silent, and which could fork it by lying.
     #[must_use]
     pub fn thirds(&self) -> Thirds {
         thirds(&self.votes(), &self.meeting_phases())
     }
 
-    /// Two sides of honest nodes that are both quorums with these liars; `None` if they cannot fork.
+    /// Returns two groups of honest nodes that each form a quorum together with the given Byzantine nodes, or
+    /// `None` if those nodes cannot cause a fork.
     #[must_use]
     pub fn fork_sides(&self, liars: NodeSet) -> Option<[NodeSet; 2]> {
         fork_sides(&self.votes(), &self.meeting_phases(), liars)
     }
 
-    /// The nodes whose fork is the one to show: the liars if they can fork, or else the heaviest node if it can, or
-    /// else the lightest nodes that can.
+    /// Chooses the nodes with which to demonstrate a fork. It takes the first of these that can cause one: the
+    /// scenario's Byzantine nodes, the heaviest node, or the lightest sufficient set of nodes.
     #[must_use]
     pub fn forkers(&self, thirds: &Thirds) -> Option<NodeSet> {
         let heaviest = self.heaviest().map(NodeSet::only);
@@ -83,13 +88,14 @@ impl Scenario {
         named.filter(|liars: &NodeSet| self.fork_sides(*liars).is_some()).chain(thirds.fork).next()
     }
 
-    /// Whether a run has room for the twins of these liars.
+    /// Returns whether adding a twin for each of the given Byzantine nodes keeps the run within the node limit.
     #[must_use]
     pub fn has_room_for(&self, liars: NodeSet) -> bool {
         self.weights.len() + liars.len() <= NODES_MAX
     }
 
-    /// The same cluster with other liars, and without all that happens to it.
+    /// Returns the same cluster with the given Byzantine nodes, and without faults, falsified messages, manual
+    /// actions, clients or a story.
     #[must_use]
     pub fn with_liars(&self, liars: NodeSet) -> Self {
         let (twins, (lies, interventions, clients)) = (liars.iter().collect(), Default::default());

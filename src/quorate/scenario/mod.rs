@@ -1,11 +1,10 @@
-//! The scenario: everything that a session can change, save, share and replay.
+//! Scenarios, which hold everything about a run that a user can edit, save, share and replay.
 //!
-//! Problem: a run must be the same for the reader of a link as for its author, and no file or link,
-//! however odd, may do harm. Idea: a [`Scenario`] is typed and always valid; documents, links and
-//! gallery entries are read into one or refused in a sentence that names the path and what was
-//! expected there.
+//! A shared link must reproduce its author's run exactly, and malformed input must be harmless. A [`Scenario`] is
+//! therefore typed and always valid. Files, links and gallery entries are either parsed into one, or rejected with
+//! an error that names the field and the expected value.
 
-// These have their own translations, so they come before those of this module.
+// These modules have their own translations, so they are declared before this module's translations.
 pub(crate) mod exercises;
 #[doc(hidden)]
 pub mod state;
@@ -115,51 +114,54 @@ use crate::quorum::Rule;
 use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
 use std::sync::Arc;
 
-/// A fault and its switch: a disabled fault stays in the scenario but does not happen.
+/// A fault that can be enabled or disabled. A disabled fault stays in the scenario but is not injected.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Planned {
-    /// The fault, with its window of time.
+    /// The fault and its time window.
     pub fault: Fault,
     /// Whether the fault happens in the run.
     pub enabled: bool,
 }
 
-/// Everything that determines a run, and what its author says about it. The readers return only valid ones. It can gain
-/// fields, so build one from another, with `..`.
+/// Everything that determines a run, together with the author's annotations. The parsers return only valid
+/// scenarios. Fields may be added, so construct a scenario with struct update syntax (`..`).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// The name in the gallery, such as `raft/leader-crash`; empty if the scenario does not come from there.
     pub id: String,
     /// The title, in one line.
     pub title: Words,
-    /// A paragraph that says what to look at.
+    /// The scenario's description, which tells the reader what to watch for in the run.
     pub text: Words,
-    /// The protocol.
+    /// The catalogue entry of the protocol that the nodes run.
     pub entry: &'static Entry,
     /// A weight for each node; its length is the number of nodes.
     pub weights: Vec<u8>,
-    /// The names of the first nodes. A node without one, or with an empty one, is called by its job or its id.
+    /// Custom node names, in node order. A node whose entry is missing or empty is named after its function or its ID.
     pub names: Vec<String>,
     /// The names of clients, values and roles.
     #[doc(hidden)]
     pub vocabulary: Vocabulary,
-    /// The nodes that lie by running twice. Their twins have the ids after the last node's, in this order.
+    /// The Byzantine nodes, each of which runs as two instances. Their twins take the IDs after the last node, in
+    /// this order.
     pub twins: Vec<NodeId>,
-    /// The lies that they and their twins tell besides, in both protocols.
+    /// The messages and replies that the Byzantine nodes and their twins falsify. This list also applies to the
+    /// second protocol.
     pub lies: Vec<Lie>,
-    /// The sites at which nodes stand, in the order of their first nodes; empty ones come last, by name.
+    /// The sites that host the nodes, ordered by their first node. Empty sites come last, ordered by name.
     pub sites: Vec<Site>,
     /// The latencies between sites.
     pub latencies: Vec<Latency>,
     /// The nodes that vote, hold no data and never lead.
     pub arbiters: NodeSet,
-    /// The priorities of the first nodes; the others have 1.
+    /// The election priorities, in node order. Nodes beyond the end of the list have priority 1.
     pub priorities: Vec<u16>,
-    /// The node that leads first.
+    /// The initial leader.
     pub leader: Option<NodeId>,
-    /// The crashes that are clean stops, each by its node and its start, in order.
+    /// The node and start time of each crash that is a clean shutdown, sorted.
     pub stops: Vec<(NodeId, Time)>,
-    /// The same for the faults of a fork.
+    /// The node and start time of each clean shutdown in the second run of a side-by-side comparison, if that run
+    /// has its own faults.
     pub fork_stops: Vec<(NodeId, Time)>,
     /// The faults of any other manner, and the same for a fork.
     #[doc(hidden)]
@@ -167,17 +169,17 @@ pub struct Scenario {
     /// The manners of faults that their node and start time do not identify, for this run and for its fork.
     #[doc(hidden)]
     pub manner_overrides: [Vec<(FaultKey, Manner)>; 2],
-    /// The document of the real cluster of which the run is a model: see [`crate::survive`].
+    /// The JSON description of the real cluster that this scenario models. See [`crate::survive`].
     pub cluster: Option<Arc<serde_json::Value>>,
-    /// A threshold for each phase of the protocol.
+    /// The number of votes that a quorum needs in each phase of the protocol.
     pub thresholds: Vec<u32>,
-    /// The quorums, if votes do not decide all of them.
+    /// The quorum system, or `None` if vote thresholds define all quorums.
     pub quorums: Option<Quorums>,
-    /// How its document has put thresholds and quorums.
+    /// Records which thresholds the scenario file set explicitly, and which quorum rules it wrote as `dual`.
     pub as_written: AsWritten,
     /// The protocol's settings, switches and flaws.
     pub settings: Settings,
-    /// Seed of the random numbers.
+    /// The random seed.
     pub seed: u64,
     /// Length of the run.
     pub duration: Span,
@@ -191,38 +193,38 @@ pub struct Scenario {
     pub clocks: Vec<Clock>,
     /// The terms of the entries that each node starts with. Nodes beyond the end of the list start with none.
     pub logs: Vec<Vec<Term>>,
-    /// The rest of the starting state of the first nodes.
+    /// Each node's starting state, apart from its log. Nodes beyond the end of the list use the default.
     #[doc(hidden)]
     pub state: Vec<state::NodeState>,
-    /// Whether timeouts and clients' retries happen only when triggered by hand.
+    /// Whether timeouts and client retries happen only when triggered manually.
     pub timers_by_hand: bool,
     /// The clients and the requests that they send.
     pub clients: Vec<ClientPlan>,
-    /// Whether clients leave no values between their own for manual requests, so that one client writes a, b, c.
+    /// Whether clients write consecutive values (a, b, c) instead of skipping the values reserved for manual requests.
     #[doc(hidden)]
     pub consecutive_values: bool,
     /// The faults, enabled or not.
     pub faults: Vec<Planned>,
     /// Changes of weights and thresholds during the run.
     pub changes: Vec<Change>,
-    /// Interventions: what was done by hand to messages and nodes.
+    /// The manual actions on messages and nodes.
     pub interventions: Vec<Intervention>,
     /// The author's claims about the run; tests replay them.
     pub claims: Vec<Claim>,
     /// A second protocol that runs under the same conditions.
     pub beside: Option<Box<Beside>>,
-    /// The story: how the run is told, beat by beat.
+    /// The story steps that narrate the run.
     pub story: Vec<Beat>,
-    /// The steps of the story that are not shown as a plain scene.
+    /// Display options for the story steps that do not use the default diagram.
     pub stagings: Vec<Staging>,
-    /// What a figure says at the values of its control.
+    /// The captions that a figure shows for the values of its control.
     #[doc(hidden)]
     pub captions: Vec<FigureCaption>,
-    /// Runs that differ in some fields, and what is measured in them.
+    /// A parameter sweep, which specifies the fields to vary and what to measure.
     pub sweep: Option<Box<Series>>,
-    /// The next lesson: the name of a gallery scenario, or a link. Empty if it ends here.
+    /// The next lesson, as a gallery name or a link. Empty if there is none.
     pub next: String,
-    /// What makes the lesson a student's copy, if it is one.
+    /// The handout data, if this is a student's copy of a lesson.
     pub handout: Option<Handout>,
     /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
     /// changed, searched, or written as a document or link.
@@ -230,7 +232,7 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// A protocol under ideal conditions: `nodes` of weight 1, the usual thresholds, one client.
+    /// Creates a fault-free scenario with `nodes` nodes of weight 1, the default thresholds and one client.
     #[must_use]
     pub fn plain(entry: &'static Entry, nodes: usize) -> Self {
         let weights = vec![1; nodes];
@@ -309,7 +311,7 @@ impl Scenario {
         self.entry.spec
     }
 
-    /// The ids of the settings that decide a run where votes alone do not.
+    /// Returns the IDs of the settings that, apart from the votes, determine the outcome of a run.
     #[doc(hidden)]
     pub fn deciding_settings(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.entry.deciding.iter().chain(self.entry.also_deciding).copied()
@@ -320,13 +322,13 @@ impl Scenario {
         NodeId::all(self.weights.len())
     }
 
-    /// The rule that decides what a quorum is.
+    /// Returns the scenario's quorum rule.
     #[must_use]
     pub fn rule(&self) -> Rule {
         self.completed(&self.votes())
     }
 
-    /// Adds the quorums that are no votes, the sites and the duties to some weights and thresholds.
+    /// Extends a rule of weights and thresholds with the scenario's quorum system, sites and node configuration.
     fn completed(&self, votes: &Rule) -> Rule {
         self.placed(match &self.quorums {
             Some(quorums) => votes.with(quorums.of_phases(self.spec())),
@@ -334,7 +336,8 @@ impl Scenario {
         })
     }
 
-    /// The weights and thresholds. A unanimous phase needs the total weight.
+    /// Returns a quorum rule built only from the node weights and vote thresholds. A unanimous phase needs the
+    /// total weight.
     #[must_use]
     pub fn votes(&self) -> Rule {
         let total = self.weights.iter().copied().map(u32::from).sum();
@@ -345,7 +348,7 @@ impl Scenario {
         Rule::new(&self.weights, &thresholds)
     }
 
-    /// The conditions of the run. Disabled faults are left out.
+    /// Builds the simulator's input, omitting disabled faults.
     #[must_use]
     pub fn plan(&self) -> Plan {
         let late = format::document::READERS.get().filter(|_| self.has_state());
@@ -372,13 +375,13 @@ impl Scenario {
         }
     }
 
-    /// Whether the protocol promises a property under these conditions.
+    /// Returns whether the protocol guarantees a property in this scenario.
     #[must_use]
     pub fn promises(&self, property: &str) -> bool {
         self.entry.promises(property, &self.plan(), &self.settings)
     }
 
-    /// Why its settings cannot work as they are written, and what the protocol makes of them.
+    /// Returns a warning if the settings cannot work as written, which explains how the protocol interprets them.
     #[doc(hidden)]
     #[must_use]
     pub fn objection(&self) -> Option<Witness> {
@@ -394,7 +397,7 @@ impl Scenario {
         if groups.is_empty() { vec![rule] } else { groups }
     }
 
-    /// The run, checked against the protocol's properties and computed up to its first event.
+    /// Starts a run that checks the protocol's properties, and computes it up to its first event.
     #[must_use]
     pub fn run(&self) -> Box<dyn Cluster> {
         if let Some(recording) = &self.recording {
@@ -403,7 +406,7 @@ impl Scenario {
         catalogue::open(self.entry, self.plan(), &self.settings, Time(self.duration.0))
     }
 
-    /// The figures that theory predicts for this set-up, next to those that `run` has measured so far.
+    /// Returns the metrics that theory predicts for this configuration, with the values measured so far in `run`.
     #[must_use]
     pub fn figures(&self, run: &dyn Cluster) -> Vec<Figure> {
         let rule = self.rule();

@@ -1,4 +1,4 @@
-//! The numbers of a scenario that a person drags: the times of a fault, a weight, a threshold, a setting.
+//! The numeric parameters of a scenario that a user can drag: fault times, weights, thresholds and settings.
 
 use super::Scenario;
 use crate::model::{NodeId, Setting, SettingKind, SettingValue, Span, Time};
@@ -6,29 +6,31 @@ use crate::quorum::WEIGHT_MAX;
 use crate::sim::FaultSpec;
 use std::ops::RangeInclusive;
 
-/// The shortest fault that dragging makes.
+/// The minimum duration to which a user can shorten a fault by dragging its start or end.
 const FAULT_LEAST: Span = Span::ms(1);
 
-/// A number of a scenario. Times are in µs, and faults, phases and settings are given by their index.
+/// A numeric parameter of a scenario. Times are in µs. Faults, phases and settings are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Parameter {
-    /// The start of a fault, whose length stays.
+    /// The start time of a fault, keeping its duration fixed.
     Fault(usize),
-    /// The start of a fault, whose end stays.
+    /// The start time of a fault, keeping its end time fixed.
     Start(usize),
-    /// The end of a fault. After the end of the run, the fault lasts for good.
+    /// The end time of a fault. A time after the end of the run makes the fault permanent.
     End(usize),
-    /// The weight of a node. A usual threshold follows it, unless it is pinned.
+    /// The weight of a node. Default thresholds are recomputed when it changes, unless they are pinned.
     Weight(NodeId),
-    /// The threshold of a phase, or of all phases. Setting it pins it.
+    /// The quorum threshold of the phase with this index, or of all phases if `None`. Setting a threshold pins it,
+    /// so it is no longer recomputed when the weights change.
     Threshold(Option<usize>),
-    /// A setting of the protocol: a number, a length of time, the index of a choice, or 0 and 1 for a switch.
+    /// The protocol setting with this index. Its value is a number, a duration, the index of a choice, or 0 or 1
+    /// for a switch.
     Setting(usize),
 }
 
 impl Parameter {
-    /// The index of its fault; `None` if it is about votes or a setting.
+    /// Returns the index of the parameter's fault, or `None` for a weight, threshold or setting.
     #[must_use]
     pub const fn fault(self) -> Option<usize> {
         match self {
@@ -41,7 +43,7 @@ impl Parameter {
         scenario.fault_spec(self.fault()?)
     }
 
-    /// The field of a document that it belongs to.
+    /// Returns the top-level JSON field that contains the parameter.
     #[doc(hidden)]
     #[must_use]
     pub const fn field(self) -> &'static str {
@@ -53,7 +55,7 @@ impl Parameter {
         }
     }
 
-    /// All parameters of a scenario, each with its path in the document.
+    /// Returns all parameters of a scenario, each with its JSON path.
     pub(crate) fn all(scenario: &Scenario) -> Vec<(String, Self)> {
         let (spec, mut all) = (scenario.spec(), Vec::new());
         for node in scenario.nodes() {
@@ -65,7 +67,7 @@ impl Parameter {
         for (index, phase) in spec.phases.iter().enumerate() {
             all.push((format!("thresholds.{}", phase.id), Self::Threshold(Some(index))));
         }
-        // A document has one fault for all nodes of a site.
+        // A site-wide fault is a single entry in the file.
         let faults = (0..scenario.faults.len()).filter(|index| scenario.together(*index).start == *index);
         for (item, index) in faults.enumerate() {
             for (field, time) in
@@ -80,12 +82,13 @@ impl Parameter {
         all
     }
 
-    /// The parameter at a path of the scenario's document.
+    /// Returns the parameter at a JSON path.
     pub(crate) fn at_path(path: &str, scenario: &Scenario) -> Option<Self> {
         Self::all(scenario).into_iter().find(|(own, _)| own == path).map(|(_, parameter)| parameter)
     }
 
-    /// Its setting, and what a value means for that; `None` if it is no setting, or the value is not valid.
+    /// Returns the parameter's setting and `value` converted to its type, or `None` if the parameter is not a
+    /// setting or the value is invalid.
     #[doc(hidden)]
     #[must_use]
     pub fn setting(self, scenario: &Scenario, value: u64) -> Option<(&'static Setting, SettingValue)> {
@@ -102,7 +105,7 @@ impl Parameter {
         Some((setting, value))
     }
 
-    /// The nearest value that it can have.
+    /// Clamps a value to the parameter's valid range.
     pub(crate) fn clamp(self, scenario: &Scenario, value: u64) -> u64 {
         let range = match self {
             Self::Weight(_) => Some(0..=WEIGHT_MAX.into()),
@@ -112,7 +115,7 @@ impl Parameter {
         range.map_or(0, |range| value.clamp(*range.start(), *range.end()))
     }
 
-    /// Its value in a scenario; `None` if that has no such thing.
+    /// Returns the parameter's current value, or `None` if the scenario does not have this parameter.
     #[must_use]
     pub fn value(self, scenario: &Scenario) -> Option<u64> {
         let for_good = scenario.duration.0 + 1;
@@ -131,7 +134,8 @@ impl Parameter {
         })
     }
 
-    /// The values that are worth trying, the present one among them. A weight goes up to more than all others together.
+    /// Returns the range of values worth trying, which includes the current value. A weight ranges up to one more
+    /// than the sum of all other weights.
     #[must_use]
     pub fn range(self, scenario: &Scenario) -> Option<RangeInclusive<u64>> {
         let (value, end) = (self.value(scenario)?, scenario.duration.0);
@@ -147,7 +151,7 @@ impl Parameter {
             Self::Setting(index) => {
                 let setting = &scenario.spec().settings[index];
                 let (least, most) = limits(setting).into_inner();
-                // The numbers among the deciding settings count replicas.
+                // The numeric settings in `key_setting_ids` are replica counts.
                 let is_deciding = scenario.deciding_settings().any(|id| id == setting.id);
                 match setting.kind {
                     SettingKind::Span { .. } => (least, most.min(end)),
@@ -165,7 +169,8 @@ impl Parameter {
         Some(least.min(value)..=most.max(value))
     }
 
-    /// The scenario with another value; `None` if it has no such thing, or the value is not valid there.
+    /// Returns a copy of the scenario with the parameter set to `value`, or `None` if the parameter does not exist
+    /// or the value is invalid.
     #[must_use]
     pub fn with(self, scenario: &Scenario, value: u64) -> Option<Scenario> {
         self.value(scenario)?;
@@ -194,7 +199,7 @@ impl Parameter {
     }
 }
 
-/// The values that a setting can have as a parameter.
+/// Returns the valid range of a protocol setting, with its values encoded as integers.
 fn limits(setting: &Setting) -> RangeInclusive<u64> {
     match setting.kind {
         SettingKind::Span { least, most, .. } => least.0..=most.0,

@@ -1,13 +1,13 @@
-//! Ways through the gallery, for visitors who do not know where to start.
+//! Themed tours of the gallery, for visitors who do not know where to start.
 
 use super::{Claim, Scenario, What, find, gallery};
 
 /// A selection of gallery scenarios with a common theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Path {
-    /// Each protocol's introduction, told as a story.
+    /// The introductory story of each protocol.
     Start,
-    /// Properties that break although the code is right: by a weight, a clock, a partition.
+    /// Violations that are caused by weights, clocks or partitions rather than by a bug in the protocol.
     Break,
     /// Mistakes that were made in well-known systems and papers.
     Famous,
@@ -28,10 +28,10 @@ const FAMOUS: [&str; 10] = [
 ];
 
 impl Path {
-    /// All ways, in the order in which they are offered.
+    /// All tours, in menu order.
     pub const ALL: [Self; 3] = [Self::Start, Self::Break, Self::Famous];
 
-    /// The scenarios of this way.
+    /// Returns the scenarios in this tour.
     #[must_use]
     pub fn scenarios(self) -> Vec<&'static Scenario> {
         let all = gallery().iter().map(|(_, scenario)| scenario);

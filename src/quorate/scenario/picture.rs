@@ -1,46 +1,47 @@
-//! What a scenario adds to its protocol's picture: the names of the nodes, the shape of its quorums, and the view of each
-//! step of its story.
+//! The scenario-specific parts of the diagram: node names, the arrangement of the quorum system, and the view for
+//! each story step.
 
 use super::{Beat, Quorums, Scenario, What, Words};
 use crate::model::picture::{Frame, Group, Layout, Places};
 use crate::model::{Expr, Lang, Names, NodeId, NodeSet, Setup};
 use crate::quorum::System;
 
-/// A way to look at a run.
+/// The kind of diagram that displays a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum View {
-    /// The nodes with their state, at one moment.
+    /// A diagram of the nodes and their state at the current playback time.
     #[default]
     Scene,
-    /// A sequence diagram of the messages up to that moment.
+    /// A sequence diagram of the messages up to the current playback time.
     Sequence,
-    /// The quorums alone, without the run.
+    /// A diagram of the quorum system, which does not depend on the run.
     Quorums,
 }
 
 impl View {
-    /// All views, with their names in documents, addresses and options.
+    /// All views, with the names used in scenario files, URLs and command-line options.
     pub const NAMED: [(&'static str, Self); 3] =
         [("scene", Self::Scene), ("sequence", Self::Sequence), ("quorums", Self::Quorums)];
 }
 
-/// How a step of a story is shown.
+/// The display options of a story step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Staging {
-    /// The step's sentence, and the number of earlier steps with the same: by these it is found wherever it is moved.
+    /// Identifies the step even if it is moved, by its caption and the number of earlier steps with the same caption.
     pub(super) step: (Words, usize),
-    /// The view.
+    /// The kind of diagram that is shown during the story step.
     pub view: View,
-    /// Whether the step is the story's telling moment, which posters show.
+    /// Whether this step is the story's key moment, which is used for its preview image.
     pub is_poster: bool,
-    /// For a goal: why it is reached.
+    /// The explanation to show when the step's goal is reached.
     pub why: Words,
 }
 
 impl Scenario {
-    /// The layout of the picture: that of the protocol, in the shape of the quorum system and with the nodes' names.
+    /// Returns the protocol's diagram layout, with the scenario's node names and the nodes arranged to match its
+    /// quorum system.
     #[must_use]
     pub fn layout(&self) -> Layout {
         let rule = self.rule();
@@ -84,13 +85,14 @@ impl Scenario {
             && Self { weights: weights.to_vec(), ..self.unsaid() }.layout().groups != self.layout().groups
     }
 
-    /// The names of the nodes: the scenario's own, or else those of their jobs.
+    /// Returns the display names of the nodes. A node without a custom name is named after its function in the
+    /// protocol.
     #[must_use]
     pub fn names(&self, lang: Lang) -> Names {
         self.layout().names(lang)
     }
 
-    /// The names that the document gives, without those of the nodes' jobs.
+    /// Returns only the custom names from the scenario file, without the protocol's default names.
     #[cfg(feature = "cli")]
     pub(crate) fn given_names(&self, lang: Lang) -> Names {
         let mut layout = Layout::default();
@@ -98,19 +100,19 @@ impl Scenario {
         layout.names(lang)
     }
 
-    /// How the step with this index is shown; `None`: as a scene.
+    /// Returns the display options of a story step, or `None` if it uses the defaults.
     #[must_use]
     pub fn staging(&self, beat: usize) -> Option<&Staging> {
         self.staged(&self.story, beat)
     }
 
-    /// The same for a step of another version of the story.
+    /// Returns the display options of a step in `story`, which may be an edited version of this scenario's story.
     pub(super) fn staged(&self, story: &[Beat], beat: usize) -> Option<&Staging> {
         let (say, earlier) = step(story, beat)?;
         self.stagings.iter().find(|staging| staging.step.0 == *say && staging.step.1 == earlier)
     }
 
-    /// Replaces the story. A step that only got another sentence is still shown as it was.
+    /// Replaces the story. A step keeps its display options if only its caption changed.
     pub(crate) fn set_story(&mut self, story: Vec<Beat>) {
         let reworded = self.story.iter().zip(&story).filter(|(old, new)| old.say != new.say).count();
         let known = if self.story.len() == story.len() && reworded == 1 { &self.story } else { &story };
@@ -118,19 +120,20 @@ impl Scenario {
         self.story = story;
     }
 
-    /// Drops the stagings of steps that are gone, and puts the others in the order of the story.
+    /// Removes the display options of deleted steps, and sorts the rest into story order.
     pub(super) fn fit_stagings(&mut self) {
         self.stagings = stagings_of(&self.story, |beat| self.staging(beat).cloned());
     }
 }
 
-/// See [`Staging::step`].
+/// Returns the [`StepPresentation::step_key`] of a story step.
 fn step(story: &[Beat], beat: usize) -> Option<(&Words, usize)> {
     let say = &story.get(beat)?.say;
     Some((say, story[..beat].iter().filter(|earlier| earlier.say == *say).count()))
 }
 
-/// Ties stagings, which are given by the index of their step, to the steps of a story.
+/// Collects the display options that `given` returns for each story step's index, and records which step each
+/// belongs to.
 pub(super) fn stagings_of(story: &[Beat], given: impl Fn(usize) -> Option<Staging>) -> Vec<Staging> {
     let tied = |beat| {
         let (staging, (say, earlier)) = (given(beat)?, step(story, beat)?);
@@ -139,7 +142,7 @@ pub(super) fn stagings_of(story: &[Beat], given: impl Fn(usize) -> Option<Stagin
     (0..story.len()).filter_map(tied).collect()
 }
 
-/// A group in the shape of the quorums, whose `voters` are all among its members.
+/// Arranges a group of nodes to show the structure of the quorum system. The group must contain all `voters`.
 fn shape(group: Group, voters: NodeSet, quorums: &Quorums) -> Vec<Group> {
     let boxes = |parts: Vec<NodeSet>| {
         let part = |nodes: NodeSet, frame| {
@@ -173,7 +176,7 @@ fn shape(group: Group, voters: NodeSet, quorums: &Quorums) -> Vec<Group> {
     vec![group.placed(places)]
 }
 
-/// The parts of a rule, if they divide the voters into a few groups.
+/// Returns the node sets of a rule's top-level operands, if they partition the voters into groups.
 fn parts(rule: &Expr, voters: NodeSet) -> Option<Vec<NodeSet>> {
     let Expr::Choose(_, of) = rule else { return None };
     let parts: Vec<NodeSet> = of.iter().map(Expr::nodes).collect();

@@ -1,13 +1,13 @@
-//! The published experiments that can be run again: scenarios with a `sweep` and the figures of others.
+//! Reproductions of published experiments. Each is a scenario with a `sweep` and the results that the authors reported.
 
-/// A document of `examples/published`.
+/// Includes a scenario file from `examples/published`.
 macro_rules! document {
     ($name:literal) => {
         include_str!(concat!("../../../examples/published/", $name, ".json"))
     };
 }
 
-/// The documents, those on the same subject together.
+/// The JSON text of each published experiment, grouped by subject.
 pub const PUBLISHED: [&str; 15] = [
     document!("raft-elections"),
     document!("raft-same-time-outs"),

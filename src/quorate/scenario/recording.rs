@@ -1,31 +1,31 @@
-//! The part of a scenario that makes it play the run of a real cluster instead of simulating one.
+//! Lets a scenario play back a recording of a real cluster instead of running a simulation.
 
 use super::Scenario;
 use crate::check::linear::Texts;
 use crate::sim::Cluster;
 use std::fmt;
 
-/// The names that a recording has for things that a run only knows by number.
+/// Maps a run's numbered nodes, clients, keys and values to their names in the recording.
 #[derive(Debug)]
 pub struct Legend {
-    /// The names of `S1`, `S2`, …
+    /// The recorded names of the nodes `S1`, `S2`, …
     pub nodes: Vec<String>,
-    /// The names of `c1`, `c2`, …
+    /// The recorded names of the clients `c1`, `c2`, …
     pub clients: Texts,
-    /// The names of `x`, `y`, …
+    /// The recorded names of the keys `x`, `y`, …
     pub keys: Texts,
-    /// The values `a`, `b`, …
+    /// The recorded values that the run shows as `a`, `b`, …
     pub values: Texts,
 }
 
-/// Starts the run. It is a value, so that a page only loads its code with the first recording.
+/// Starts the playback. This is a closure, so that the page loads the playback code only when a recording is opened.
 type Play = Box<dyn Fn(&Scenario) -> Box<dyn Cluster> + Send + Sync>;
 
-/// The run of a real cluster. A recording is only equal to itself.
+/// A recorded run of a real cluster. Recordings are compared by identity.
 pub struct Recording {
-    /// The names in the file.
+    /// The original names of the nodes, clients, keys and values in the recorded file.
     pub legend: Legend,
-    /// The places and names of its nodes.
+    /// The positions and names of the recorded nodes in the diagram.
     pub(crate) layout: crate::model::picture::Layout,
     pub(crate) play: Play,
 }

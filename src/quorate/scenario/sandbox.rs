@@ -1,11 +1,11 @@
-//! The scenario with which a protocol's sandbox begins, and the operations on scenarios that a live run needs.
+//! The initial scenario of each protocol's sandbox, and the scenario edits that live runs need.
 
 use super::{DURATION_MAX, Scenario};
 use crate::catalogue::{self, Entry, Problem};
 use crate::model::{Span, SpanRange, Time};
 use crate::sim::{Asks, ClientPlan, Cluster, Delay, Intervention, Pace};
 
-/// The end of a sandbox's name, after the ID of its protocol.
+/// The suffix that turns a protocol's ID into the name of its sandbox.
 const SUFFIX: &str = "/sandbox";
 /// With this seed, Raft's first election is early and has a single candidate.
 const SEED: u64 = 6;
@@ -19,7 +19,8 @@ pub(super) fn named(id: &str) -> Option<Scenario> {
     Some(Scenario::sandbox(entry))
 }
 
-/// The clients of a sandbox. Nodes without votes are the ones that propose, take part in transactions or want the lock.
+/// Returns the clients of a sandbox. They connect to non-voting nodes, which act as proposers, transaction
+/// participants or lock contenders.
 fn clients(scenario: &Scenario) -> Vec<ClientPlan> {
     let mut askers = scenario.nodes().filter(|node| scenario.weights[node.index()] == 0);
     let has_leader = scenario.spec().roles.iter().any(|role| role.is_office());
@@ -38,7 +39,7 @@ fn clients(scenario: &Scenario) -> Vec<ClientPlan> {
             vec![ClientPlan { asks: Asks::Pairs, target, retry: Span::ms(500), ..client }]
         }
         [Problem::Lock, ..] => {
-            // Waiting for the other holder is no reason to ask another node.
+            // Use a long timeout, so that a client does not switch nodes while it waits for the lock.
             let first = ClientPlan { pace: rests(250), retry: Span::ms(1_000), ..client };
             let second = ClientPlan { start: first.start + Span::ms(150), target: askers.next(), ..first };
             vec![first, second]
@@ -48,14 +49,14 @@ fn clients(scenario: &Scenario) -> Vec<ClientPlan> {
 }
 
 impl Scenario {
-    /// The sandbox of a protocol.
+    /// Creates the initial scenario of a protocol's sandbox.
     #[doc(hidden)]
     #[must_use]
     pub fn sandbox(entry: &'static Entry) -> Self {
         Self { id: [entry.id, SUFFIX].concat(), ..Self::sandbox_of(entry, entry.sandbox.weights.len()) }
     }
 
-    /// The same with another number of nodes. Only voters are added or removed.
+    /// Creates a protocol's sandbox with `nodes` nodes, by adding or removing voters.
     pub(crate) fn sandbox_of(entry: &'static Entry, nodes: usize) -> Self {
         let mut weights = entry.sandbox.weights.to_vec();
         let nodes = nodes.max(entry.sandbox.least_nodes);
@@ -75,8 +76,8 @@ impl Scenario {
         sandbox
     }
 
-    /// Another protocol's sandbox with these nodes, votes and faults; `None` if the nodes of either protocol have
-    /// different jobs, so that a fault would mean something else there.
+    /// Returns another protocol's sandbox with the same nodes, votes and faults. Returns `None` if there are twins,
+    /// or if either protocol's nodes are not interchangeable, because the faults would then mean something else.
     pub(crate) fn carried_to(&self, entry: &'static Entry) -> Option<Self> {
         if !self.entry.sandbox.is_symmetric || !entry.sandbox.is_symmetric || !self.twins.is_empty() {
             return None;
@@ -97,18 +98,19 @@ impl Scenario {
         Some(other)
     }
 
-    /// The scenario without the story and the claims, which are about a run that ends.
+    /// Prepares the scenario for a live run by removing the story and claims, which assume that the run ends.
     pub(crate) fn into_live(self) -> Self {
         let mut live = Self { title: self.title.clone(), start: self.start, cluster: None, ..self.unsaid() }
             .named_after(&self);
-        // A link extends the duration to its moment, which must not count as an edit or cost a sandbox its short name.
+        // A link extends the duration to its playhead time. Undo that, so that it neither counts as an edit nor
+        // prevents a short link.
         if live.id.is_empty() || live.id.ends_with(SUFFIX) {
             live.duration = Self::plain(self.entry, 0).duration;
         }
         live
     }
 
-    /// A run that is computed up to a time, and can be [extended](Cluster::extend).
+    /// Starts a run that ends at `until` but can be [extended](Cluster::extend).
     pub(crate) fn growing_run(&self, until: Time) -> Box<dyn Cluster> {
         // The checks must not rely on an early end, such as one before any lease can expire.
         let mut run = catalogue::open(self.entry, self.plan(), &self.settings, Time(DURATION_MAX.0));
@@ -116,7 +118,7 @@ impl Scenario {
         run
     }
 
-    /// Removes the faults, the manual actions or both, from both runs.
+    /// Removes the faults, the manual actions or both from the main run and from the run that it is compared with.
     pub(crate) fn remove_actions(&mut self, faults: bool, manual: bool) {
         if faults {
             self.set_faults(Vec::new());

@@ -1,4 +1,4 @@
-//! Recognises how a text file was saved. The command, the page and the npm package each decode it by their own means.
+//! Detects the encoding of a text file. The CLI, the page and the npm package each do their own decoding.
 
 /// The number of bytes from which an encoding other than UTF-8 is guessed.
 const SAMPLE: usize = 64 << 10;
@@ -39,14 +39,14 @@ pub(crate) fn has_byte(text: &str, wanted: u8) -> bool {
     text.as_bytes().chunks(4_096).any(|block| block.iter().fold(false, |has, byte| has | (*byte == wanted)))
 }
 
-/// A sample of a file that begins just before its first byte beyond ASCII.
+/// Returns a sample of a file that starts just before its first non-ASCII byte.
 pub(crate) fn beyond_ascii(bytes: &[u8]) -> &[u8] {
     let start = bytes.iter().position(|byte| !byte.is_ascii()).unwrap_or(0).saturating_sub(32);
     &bytes[start..bytes.len().min(start + SAMPLE)]
 }
 
-/// Whether the bytes beyond ASCII form the pairs of GBK, and most stand apart from Latin letters, as accented letters
-/// do not.
+/// Returns whether the non-ASCII bytes form GBK pairs, and enough of them are not next to Latin letters. Accented
+/// letters usually are.
 fn is_chinese(bytes: &[u8]) -> bool {
     let is_letter = |place: usize| bytes.get(place).is_some_and(u8::is_ascii_alphabetic);
     let (mut apart, mut beside, mut place) = (0, 0, 0);

@@ -14,21 +14,22 @@ impl Scenario {
         self.settings.script()
     }
 
-    /// Whether this run or the one beside it needs the interpreter.
+    /// Returns whether the main run or the run that it is compared with needs the JavaScript interpreter.
     #[must_use]
     pub fn has_script(&self) -> bool {
         self.script().is_some()
             || self.beside.as_ref().is_some_and(|beside| beside.settings.script().is_some())
     }
 
-    /// The protocols that it can be compared under: its own script, if it has one, and the catalogue.
+    /// Returns the protocols that can be compared under this scenario: its own script, if any, and all built-in
+    /// protocols.
     #[must_use]
     pub fn comparable(&self) -> Vec<&'static Entry> {
         let mut own = std::iter::once(self.entry).chain(self.beside.as_ref().map(|beside| beside.entry));
         own.find(|entry| entry.id == ID).into_iter().chain(PROTOCOLS).collect()
     }
 
-    /// Three nodes that run a script without faults, and two clients that read and write.
+    /// Creates a fault-free scenario with three nodes that run a script, and two clients that read and write.
     ///
     /// ```
     /// let source = r#"export function start(node) { node.broadcast({ type: "hello" }); }"#;
@@ -38,16 +39,17 @@ impl Scenario {
     /// ```
     ///
     /// # Errors
-    /// If the source is too long. A mistake in it shows when it runs.
+    /// Fails if the source is too long. Errors in the script are only reported when it runs.
     pub fn of_script(source: &str) -> Result<Self, Refusal> {
         let clients = ["S1", "S2"].map(|target| json!({ "target": target, "reads": 50 }));
         read(&json!({ "version": 1, "protocol": ID, ID: source, "nodes": 3, "clients": clients }))
     }
 
-    /// The same conditions for another source. What names a message, timer or role that it lacks is left out.
+    /// Returns a copy that runs `source`. Anything that refers to a message, timer or role that the new script
+    /// lacks is removed.
     ///
     /// # Errors
-    /// If the source is too long.
+    /// Fails if the source is too long.
     pub fn with_script(&self, source: &str) -> Result<Self, Refusal> {
         if self.script().is_some() {
             return self.rewritten(source);
@@ -56,7 +58,8 @@ impl Scenario {
         Ok(Self { settings, ..self.under(entry) })
     }
 
-    /// The same for a scenario that has a script. A document has names where a scenario has codes, so it goes through one.
+    /// Replaces an existing script. This goes through JSON, which refers to messages, timers and roles by name
+    /// instead of by script-specific codes.
     fn rewritten(&self, source: &str) -> Result<Self, Refusal> {
         // Parsing cannot fail: the text has just been written.
         let mut document: Value = serde_json::from_str(&to_json(self)).unwrap_or_default();
@@ -69,8 +72,8 @@ impl Scenario {
         }
     }
 
-    /// These conditions with the script of `other`, if both have one and the two differ. Codes of messages and timers can
-    /// only be compared under the same script.
+    /// Returns a copy that uses the script of `other`, if both have scripts and they differ. Message and timer
+    /// codes are only comparable under the same script.
     pub(super) fn with_script_of(&self, other: &Self) -> Option<Self> {
         let source = other.script().filter(|source| self.script().is_some_and(|own| own != *source))?;
         (SCRIPT_READERS.get()?.rewritten)(&self.unsaid(), source).ok()
@@ -78,7 +81,8 @@ impl Scenario {
 }
 
 impl Goal {
-    /// The goal of a lesson for the run of an attempt, whose script may have other codes for its roles, or lack one.
+    /// Translates the role codes in a lesson's goal to those of a student's run, whose script may number its roles
+    /// differently or lack some.
     pub(crate) fn recoded(&self, lesson: &Scenario, run: &dyn Cluster) -> Self {
         let mut goal = self.clone();
         for claim in goal.claims.iter_mut().filter(|_| lesson.script().is_some()) {
@@ -96,12 +100,13 @@ impl Goal {
     }
 }
 
-/// The scenario that has nothing but this value of the field `script`.
+/// Returns a default scenario with only its `script` field set.
 pub(super) fn bare(source: &Value) -> Result<Scenario, Refusal> {
     read(&json!({ "version": 1, "protocol": ID, ID: source.clone() }))
 }
 
-/// Removes the item of the first list on a path such as `by_hand[2].drop.kind`, or else the field at its end.
+/// Removes the first list item along a path such as `by_hand[2].drop.kind`. If the path has no list, removes its
+/// last field.
 fn remove(value: &mut Value, path: &str) -> Option<Value> {
     if let Some(field) = value.as_object_mut()?.remove(path) {
         return Some(field);

@@ -1,4 +1,5 @@
-//! A series of runs in a document: what is varied, what is measured, and what others have published.
+//! The `sweep` field of a scenario file, which specifies what to vary, what to measure, and published results to
+//! compare with.
 //!
 //! ```json
 //! {"vary": {"settings.election": [[150, 155], [150, 200]]}, "draw": {"faults[0]": "1000..1075"}, "seeds": 1000,
@@ -6,8 +7,8 @@
 //!  "published": [{"mean": 345.1, "q90": 609.4}, {"mean": 156, "q90": 193.5}]}
 //! ```
 //!
-//! Fields of the document are named by their paths. `vary` combines each value of a field with each value of
-//! the others; `cases` lists combinations. `crate::sweep` checks paths and values before it runs anything.
+//! Fields are identified by their JSON paths. `vary` runs the Cartesian product of the values, and `cases` lists
+//! explicit combinations. `crate::sweep` validates paths and values before it runs anything.
 
 use super::beside::kinds_of;
 use super::claims::claim::ClaimForm;
@@ -16,25 +17,24 @@ use super::{Claim, FIGURES_MAX, PATH_MAX, PATHS_MAX, PUBLISHED_MAX, SEEDS_MAX, V
 use serde_json::{Map, Value};
 use std::fmt;
 
-/// Runs of a scenario that differ in some fields and in their seeds.
+/// The specification of a sweep, which runs a scenario with different field values and seeds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series {
-    /// The fields that are varied, each with its values: a list, or a text as for the command.
+    /// The fields to vary, each with its values as a list or as a string in command-line syntax.
     pub vary: Map<String, Value>,
-    /// Combinations of fields and values.
+    /// The explicit combinations to run. Each maps the JSON paths of scenario fields to their values.
     pub cases: Vec<Map<String, Value>>,
-    /// The fields that are drawn anew for each run, each from a list of values, or from a range given as a
-    /// text.
+    /// The fields that are sampled randomly for each run, from a list of values or from a range given as a string.
     pub draw: Map<String, Value>,
     /// The number of runs with different seeds for each combination of values.
     pub seeds: u64,
-    /// The event that starts the measured time; `None`: the start of the run.
+    /// The event that starts the measured interval, or `None` for the start of the run.
     pub from: Option<Claim>,
-    /// The event that ends it; `None`: no time is measured.
+    /// The event that ends the measured interval, or `None` if no interval is measured.
     pub to: Option<Claim>,
     /// The kinds of messages that are not counted, by name.
     pub uncounted: Vec<&'static str>,
-    /// The figures that others have measured or computed, for each combination of values in turn.
+    /// The published results to compare with, one list for each combination of values.
     pub published: Vec<Vec<(Measure, f64)>>,
 }
 
@@ -54,39 +54,39 @@ impl Default for Series {
 }
 
 impl Series {
-    /// Whether the nodes and clients that it names exist in a scenario of this size.
+    /// Returns whether the nodes and clients that the sweep refers to exist in a scenario of this size.
     #[must_use]
     pub fn fits(&self, nodes: usize, clients: usize) -> bool {
         [self.from, self.to].iter().flatten().all(|claim| claim.fits(nodes, clients))
     }
 }
 
-/// A figure that summarises many runs.
+/// A statistic over the runs of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// The shortest time, in ms.
+    /// The minimum of the measured interval, in ms.
     Shortest,
-    /// The mean time, in ms.
+    /// The mean of the measured interval, in ms.
     Mean,
-    /// The longest time, in ms.
+    /// The maximum of the measured interval, in ms.
     Longest,
-    /// A quantile of the time in ms, given in parts per million of the runs.
+    /// A quantile of the measured interval, in ms. The argument is the quantile in parts per million.
     Within(u32),
-    /// The share of the runs whose time is not longer than this number of µs.
+    /// The fraction of runs whose measured interval is at most this many µs.
     By(u32),
-    /// A quantile of the runs' median read latencies in ms, given in parts per million of the runs.
+    /// A quantile of the runs' median read latencies, in ms. The argument is the quantile in parts per million.
     Read(u32),
-    /// The same for writes.
+    /// A quantile of the runs' median write latencies, in ms. The argument is the quantile in parts per million.
     Write(u32),
-    /// The share of the runs in which no read returned an outdated value.
+    /// The fraction of runs without a stale read.
     Fresh,
-    /// The mean number of messages between nodes in the time, without those sent at its last moment.
+    /// The mean number of messages between nodes in the measured interval, excluding its last instant.
     Messages,
-    /// The mean number of finished writes to disk in the time, without those of its last moment.
+    /// The mean number of completed disk writes in the measured interval, excluding its last instant.
     Disk,
 }
 
-/// The measures without a number, by name.
+/// The names of the metrics that take no argument.
 const PLAIN: [(&str, Measure); 6] = [
     ("min", Measure::Shortest),
     ("mean", Measure::Mean),
@@ -95,17 +95,17 @@ const PLAIN: [(&str, Measure); 6] = [
     ("messages", Measure::Messages),
     ("disk", Measure::Disk),
 ];
-/// Makes a quantile from its share of the runs, in parts per million.
+/// Creates a metric from a quantile in parts per million.
 type OfShare = fn(u32) -> Measure;
-/// The measures that are followed by a percentage, by name.
+/// The name prefixes of the metrics that take a percentile, as in `q99`.
 const QUANTILES: [(&str, OfShare); 3] =
     [("q", Measure::Within), ("read", Measure::Read), ("write", Measure::Write)];
-/// The regular expression for measures in the schema.
+/// The regular expression for metric names in the schema.
 #[cfg(not(target_arch = "wasm32"))]
 const PATTERN: &str = r"^(min|mean|max|fresh|messages|disk|(q|read|write)[0-9]{1,2}(\.[0-9]{1,3})?|by[0-9]{1,6}(\.[0-9]{1,3})?)$";
 
 impl Measure {
-    /// Reads a measure as documents write it: `mean`, `q99.9`, `by210`.
+    /// Parses a metric name, such as `mean`, `q99.9` or `by210`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         if let Some((_, plain)) = PLAIN.iter().find(|(name, _)| *name == text) {
@@ -127,7 +127,7 @@ impl Measure {
         }
     }
 
-    /// Whether it is a share of the runs, and not a time or a count.
+    /// Returns whether the metric is a fraction of the runs, rather than a time or a count.
     #[must_use]
     pub const fn is_share(self) -> bool {
         matches!(self, Self::By(_) | Self::Fresh)
@@ -262,14 +262,14 @@ fn row(place: &Place<'_>) -> Result<Vec<(Measure, f64)>, Refusal> {
         return Err(place.refuse(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));
     }
     let number = |(name, value): (&String, &Value)| {
-        // Only the shortest name of a measure, so that none is there twice.
+        // Accept only the canonical name of a metric, so that no metric appears twice.
         let measure = Measure::parse(name).filter(|measure| measure.to_string() == *name)?;
         Some((measure, value.as_f64()?))
     };
     numbers.iter().map(|entry| number(entry).ok_or_else(|| place.refuse(expected()))).collect()
 }
 
-/// A number in full, without a decimal point if it is whole.
+/// Converts a number to JSON without rounding, as an integer if it is whole.
 fn figure(number: f64) -> Value {
     let whole = number as i64;
     if whole as f64 == number { whole.into() } else { number.into() }

@@ -1,31 +1,30 @@
-//! Sites and duties in a scenario: what its run gets to know of them, and the ids that stand for sites.
+//! Passes a scenario's sites and node configuration to the simulator, and encodes sites as node IDs.
 
 use super::format::document::{OF_MODEL, READERS, differs};
 use super::{Beat, Scenario, Task};
 use crate::model::{Expr, Heeds, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
 
-/// Claims name a node by its id, which has room for more than there are nodes. From here on, an id stands for the site
-/// of a node.
+/// The bit that makes a `NodeId` refer to that node's whole site, as claims may do. Real node IDs are always smaller.
 const SITE: u8 = 128;
 
-/// The id that stands for the site of a node.
+/// Returns the pseudo node ID that refers to the site of `member`.
 pub(crate) const fn of_site(member: NodeId) -> NodeId {
     NodeId(member.0 | SITE)
 }
 
-/// The node for whose site an id stands; `None` if it stands for a node.
+/// Returns the member node encoded in a site ID, or `None` for an ordinary node ID.
 pub(crate) const fn site_member(id: NodeId) -> Option<NodeId> {
     if id.0 < SITE { None } else { Some(NodeId(id.0 - SITE)) }
 }
 
-/// The nodes for which an id stands.
+/// Resolves a node ID or site ID to a set of nodes.
 pub(crate) fn stands_for(id: NodeId, sites: &[Site]) -> NodeSet {
     let site = site_member(id).and_then(|member| sites.iter().find(|site| site.nodes.contains(member)));
     site.map_or(NodeSet::only(site_member(id).unwrap_or(id)), |site| site.nodes)
 }
 
 impl Scenario {
-    /// Adds to a rule the sites, and the duties that the protocol acts on.
+    /// Adds the sites, and the node configuration that the protocol supports, to a quorum rule.
     pub(super) fn placed(&self, rule: Rule) -> Rule {
         let (heeds, mut topology) = (self.entry.heeds, Topology::default());
         topology.sites.clone_from(&self.sites);
@@ -45,31 +44,33 @@ impl Scenario {
         stored.unwrap_or(rule).with_topology(topology)
     }
 
-    /// What a protocol of this scenario acts on.
+    /// Returns whether the main protocol or the protocol that it is compared with supports a topology feature, such
+    /// as arbiters.
     pub(crate) fn heeds(&self, what: fn(Heeds) -> bool) -> bool {
         what(self.entry.heeds) || self.beside.as_ref().is_some_and(|beside| what(beside.entry.heeds))
     }
 
-    /// Whether any node has a site, a duty, a twin or a starting state besides its log, or any fault a manner.
+    /// Returns whether the scenario uses sites, node configuration, twins, fault variants or a starting state other
+    /// than logs.
     pub(crate) fn has_topology(&self) -> bool {
         let mut plain = Topology::default();
         plain.consecutive_values = self.consecutive_values;
         *self.rule().topology() != plain || !self.twins.is_empty() || !self.state.is_empty()
     }
 
-    /// Whether the scenario is a model of the same cluster as another: it differs at most in what happens to it.
+    /// Returns whether both scenarios model the same cluster, even if their faults or workloads differ.
     pub(crate) fn models_as(&self, other: &Self) -> bool {
         !OF_MODEL.iter().any(|field| differs(field, self, other))
     }
 
-    /// The site with a name.
+    /// Looks up a site by name.
     #[must_use]
     pub fn site(&self, name: &str) -> Option<&Site> {
         self.sites.iter().find(|site| site.name == name)
     }
 
-    /// Whether the sites ignore the order in which they were written. Stored answers and tables recognise a lesson or the
-    /// model of a cluster by its document, so its form must never change.
+    /// Returns whether the sites are sorted by their first node instead of kept in file order. Stored answers and
+    /// tables identify lessons and cluster models by their JSON, so that order must never change.
     fn has_sites_by_nodes(&self) -> bool {
         self.handout.is_some()
             || self.cluster.is_some()
@@ -96,7 +97,8 @@ impl Scenario {
         self
     }
 
-    /// Lets claims go on naming the same sites, after nodes have moved between those of `before`.
+    /// Updates the site IDs in claims after nodes have moved between sites, so that they refer to the same sites as
+    /// in `before`.
     pub(crate) fn keep_site_claims(&mut self, before: &Self) {
         let sites = &self.sites;
         let same = |id: NodeId| {
@@ -113,7 +115,7 @@ impl Scenario {
         }
     }
 
-    /// Drops what is about nodes, sites and crashes that are gone, and puts the rest in the order of documents.
+    /// Removes references to deleted nodes, sites and crashes, and puts the rest in canonical order.
     pub(crate) fn fit_topology(&mut self) {
         let all = NodeSet::full(self.weights.len());
         self.sites.iter_mut().for_each(|site| site.nodes = site.nodes.and(all));
@@ -132,7 +134,7 @@ impl Scenario {
     }
 }
 
-/// Puts sites in the order of their first nodes.
+/// Sorts sites by their first node, and then by name.
 pub(super) fn order(sites: &mut Vec<Site>) {
     for site in std::mem::take(sites) {
         let first = |site: &Site| site.nodes.bits().trailing_zeros();
@@ -141,14 +143,16 @@ pub(super) fn order(sites: &mut Vec<Site>) {
     }
 }
 
-/// The rule in which a phase counts only nodes with data, and needs at most all of them; `None` if none of them votes.
+/// Returns a rule in which `phase` counts only data-bearing nodes, with its threshold capped at their total votes.
+/// Returns `None` if they have no votes.
 pub(super) fn without_arbiters(rule: &Rule, phase: usize, arbiters: NodeSet) -> Option<Rule> {
     let votes = each_vote(rule, NodeSet::full(rule.nodes()).minus(arbiters));
     let needed = Some(votes.len().min(rule.threshold(phase).0 as usize)).filter(|needed| *needed > 0)?;
     let mut others = rule.others().to_vec();
     others.resize(rule.phases(), None);
     if needed < rule.threshold(phase).0 as usize {
-        // Arbiters alone would be a quorum that misses this one. During a change of weights, the candidate may have no vote.
+        // Otherwise the arbiters alone could form a quorum that is disjoint from this phase's. During a weight
+        // change, the candidate may have no vote.
         for (other, own) in others.iter_mut().enumerate().filter(|(_, own)| own.is_none()) {
             let mut all = votes.clone();
             all.extend(each_vote(rule, arbiters));
@@ -161,7 +165,7 @@ pub(super) fn without_arbiters(rule: &Rule, phase: usize, arbiters: NodeSet) -> 
     Some(rule.with(others))
 }
 
-/// The votes of some nodes as parts of an expression: a node stands once for each.
+/// Returns one quorum expression per vote, so that a node of weight 3 appears three times.
 pub(crate) fn each_vote(rule: &Rule, nodes: NodeSet) -> Vec<Expr> {
     let mut votes = Vec::new();
     for node in nodes.iter() {

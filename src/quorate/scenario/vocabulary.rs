@@ -1,25 +1,26 @@
-//! An author's words for clients, values and roles. They change only what is shown.
+//! Custom display names for clients, values and roles. They do not affect the run.
 
 use super::{Scenario, Words};
 use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, Op, RoleWord, Text, TreeOp, Value, said};
 use crate::sim::{ClientPlan, Intervention};
 
-/// The first value of those that manual requests write by name. Traces show them as `manuala`, `manualb`…
+/// The first internal value that is allocated to named values in manual requests. Traces show these as `manuala`,
+/// `manualb` and so on.
 const FIRST_MANUAL: &str = "manuala";
 /// The ids of the roles that follow a leader.
 const FOLLOWERS: [&str; 4] = ["follower", "backup", "replica", "standby"];
 
-/// The names in a scenario, other than those of nodes and sites.
+/// A scenario's custom names for clients, values and roles.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Vocabulary {
     pub(super) terms: Terms,
-    /// The names of the first clients.
+    /// The custom names of each client. Clients beyond the end of the list have none.
     pub(super) clients: Vec<ClientNames>,
-    /// The values of manual requests that are not written in a value's own letters.
+    /// The custom value names that manual requests introduce.
     pub(super) manual_values: Vec<String>,
 }
 
-/// The field `words` of a document. An empty text replaces nothing.
+/// The `words` field of a scenario file, which renames roles and the manual client. An empty text keeps the default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Terms {
     pub leader: Words,
@@ -28,7 +29,7 @@ pub(super) struct Terms {
     pub keep: Vec<String>,
 }
 
-/// The name of a client, and those of the values of its first requests.
+/// A client's display name, and the names of the values in its first requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ClientNames {
     pub name: String,
@@ -36,7 +37,8 @@ pub(super) struct ClientNames {
 }
 
 impl Scenario {
-    /// Marks an author's text, so that [`Names::apply`](crate::model::Names::apply) does not take it for a generated one.
+    /// Marks text as written by the author, so that [`Names::apply`](crate::model::Names::apply) does not treat it
+    /// as generated text.
     #[doc(hidden)]
     #[must_use]
     pub fn quoted(&self, text: &str) -> String {
@@ -82,7 +84,8 @@ impl Scenario {
         self.set_named_clients(clients);
     }
 
-    /// Replaces the clients. If there are fewer, the first ones that differ count as removed, with their names.
+    /// Replaces the clients. If the new list is shorter, the first clients that differ are treated as removed and
+    /// lose their names.
     pub(crate) fn set_clients(&mut self, clients: Vec<ClientPlan>) {
         while self.clients.len() > clients.len() {
             self.remove_client(self.clients.iter().zip(&clients).take_while(|(old, new)| old == new).count());
@@ -99,7 +102,8 @@ impl Scenario {
         Some(name.as_str()).filter(|name| !name.is_empty())
     }
 
-    /// Each value that has a name. Clients take turns in the sequence of values, as in `sim::Client::issue`.
+    /// Returns each value that has a custom name. Values are allocated to clients round-robin, as in
+    /// `sim::Client::issue`.
     pub(super) fn named_values(&self) -> Vec<(Value, &str)> {
         let (clients, mut named) = (self.clients.len() as u32, Vec::new());
         let writers = clients + u32::from(!self.consecutive_values);
@@ -153,7 +157,8 @@ impl Scenario {
         }
     }
 
-    /// Explains the IDs in a trace that the author cannot guess: those of named values, and of nodes if a name is an ID.
+    /// Returns a legend for the IDs in a trace that the author cannot guess. It covers named values, and also nodes
+    /// if one node is named with another's ID.
     #[doc(hidden)]
     #[must_use]
     pub fn trace_legend(&self, lang: Lang) -> Option<String> {
@@ -165,7 +170,7 @@ impl Scenario {
         (!list.is_empty()).then(|| said!(lang, "The trace uses IDs instead of names: {list}.", list))
     }
 
-    /// The roles for which `words.leader` and `words.follower` stand.
+    /// Returns the roles that `words.leader` and `words.follower` rename.
     pub(super) fn renamable_roles(&self) -> [Option<&'static RoleWord>; 2] {
         let roles = || self.spec().roles.iter();
         [
@@ -175,7 +180,8 @@ impl Scenario {
     }
 }
 
-/// The aliases of a scenario in one language, in the order in which they are tried.
+/// Returns the text substitutions that apply a scenario's custom names in one language, in the order in which they
+/// are tried.
 pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
     let (terms, mut all) = (&run.vocabulary.terms, Vec::new());
     let mut add = |scope, phrase: &str, shown: &str| {
@@ -193,7 +199,7 @@ pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
         protect(property.word().name.get(lang));
     }
     for (value, name) in run.named_values() {
-        // The letters of a manual value are not a word, so they can be replaced anywhere.
+        // The internal name of a manual value is not a real word, so it is safe to replace anywhere.
         let letters = value.to_string();
         add(AliasScope::Value, &letters, name);
         if letters.len() == FIRST_MANUAL.len() {
@@ -222,7 +228,7 @@ pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
     all
 }
 
-/// An English noun alone, with its article, and in the plural.
+/// Returns an English noun on its own, with its indefinite article, and in the plural.
 fn inflected(noun: &str) -> [String; 3] {
     const VOWELS: [char; 10] = ['a', 'e', 'i', 'o', 'u', 'A', 'E', 'I', 'O', 'U'];
     let plural =

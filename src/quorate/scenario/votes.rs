@@ -1,19 +1,19 @@
-//! Changes weights and thresholds, and says what they mean for every run.
+//! Edits weights and thresholds, and analyses the quorums that they define.
 //!
-//! A threshold is *pinned* if a document has written it, a person has set it, or it is not the usual one. The others
-//! follow the weights.
+//! A threshold is *pinned* if it was set in the file or by the user, or differs from the default. Unpinned
+//! thresholds are recomputed when the weights change.
 
 use super::Scenario;
 use crate::model::{NodeId, Spec};
 use crate::verdict::{Configuration, Gap};
 
-/// The bit of a phase in [`AsWritten`](super::AsWritten); none for a phase beyond the eighth.
+/// Returns the bit mask of a phase in [`QuorumNotation`](super::QuorumNotation), or 0 after the eighth phase.
 fn bit(phase: usize) -> u8 {
     1_u8.checked_shl(phase as u32).unwrap_or(0)
 }
 
 impl Scenario {
-    /// Whether the threshold of a phase stays when a weight changes.
+    /// Returns whether a phase's threshold stays fixed when a weight changes.
     #[doc(hidden)]
     #[must_use]
     pub fn is_pinned(&self, phase: usize) -> bool {
@@ -21,7 +21,7 @@ impl Scenario {
             || self.thresholds.get(phase) != self.spec().usual(&self.weights).get(phase)
     }
 
-    /// Whether every threshold that another scenario has written is pinned here too.
+    /// Returns whether every threshold that `other` sets explicitly is also pinned in this scenario.
     pub(crate) const fn has_pins_of(&self, other: &Self) -> bool {
         other.as_written.thresholds & !self.as_written.thresholds == 0
     }
@@ -34,32 +34,33 @@ impl Scenario {
         }
     }
 
-    /// Pins every threshold where it is.
+    /// Pins every quorum threshold at its current value, so that weight changes no longer recompute it.
     pub(crate) fn pin_all(&mut self) {
         self.as_written.thresholds = (0..self.thresholds.len()).map(bit).sum();
     }
 
-    /// Gives each phase its usual threshold, which then follows the weights.
+    /// Resets each threshold to its default, which then follows the weights.
     pub(crate) fn unpin(&mut self) {
         self.thresholds = self.spec().usual(&self.weights);
         *self.as_written.pins_mut() = 0;
     }
 
-    /// Sets the weight of a node. Thresholds follow unless they are pinned.
+    /// Sets a node's weight and recomputes the unpinned thresholds.
     pub(super) fn weigh(&mut self, node: NodeId, weight: u8) {
-        // A pinned threshold may become the usual one by chance, and stays pinned then.
+        // A pinned threshold stays pinned even if it happens to equal the new default.
         let pinned: u8 = (0..self.thresholds.len()).filter(|phase| self.is_pinned(*phase)).map(bit).sum();
         let written = std::mem::replace(self.as_written.pins_mut(), pinned);
         self.reweigh(node, weight, |_, phase| written & bit(phase) == 0);
     }
 
-    /// Sets the weight of a node, and returns whether it differs. Where liars are tolerated, a threshold that was the
-    /// usual one stays so: two thirds is a share of the stake, not a number.
+    /// Sets a node's weight and returns whether it changed. Byzantine protocols recompute their default thresholds,
+    /// because those are fractions of the total stake.
     pub(crate) fn set_weight(&mut self, node: NodeId, weight: u8) -> bool {
         self.reweigh(node, weight, |spec, _| spec.byzantine.is_some())
     }
 
-    /// Sets a weight. In both protocols, a usual threshold stays usual if its phase `follows`.
+    /// Sets a node's weight and returns whether it changed. A default quorum threshold of the main or the compared
+    /// protocol is recomputed if `follows` returns true for its phase.
     fn reweigh(&mut self, node: NodeId, weight: u8, follows: impl Fn(&Spec, usize) -> bool) -> bool {
         let before = self.weights.clone();
         let Some(own) = self.weights.get_mut(node.index()) else { return false };
@@ -77,25 +78,25 @@ impl Scenario {
         self.weights != before
     }
 
-    /// Whether each key has replicas of its own, among which its quorums are counted.
+    /// Returns whether each key has its own replica set, within which quorums are counted.
     #[cfg(feature = "cli")]
     pub(crate) fn has_copies(&self) -> bool {
         self.spec().settings.iter().any(|setting| setting.id == crate::model::COPIES)
     }
 
-    /// The node with the most votes; of several, the first.
+    /// Returns the first node with the highest weight.
     pub(crate) fn heaviest(&self) -> Option<NodeId> {
         self.nodes().rev().max_by_key(|node| self.weights[node.index()])
     }
 
-    /// The heaviest node, if the protocol is meant to tolerate liars and that node alone can fork the log.
+    /// Returns the heaviest node if the protocol is Byzantine fault tolerant and that node alone can fork the log.
     #[doc(hidden)]
     #[must_use]
     pub fn lone_forker(&self) -> Option<NodeId> {
         Configuration::new(self.spec(), vec![self.votes()]).lone_forker()
     }
 
-    /// The first two quorums that must meet and do not, in any group that decides separately.
+    /// Returns the first pair of quorums that must overlap but are disjoint, in any voting group.
     #[doc(hidden)]
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {

@@ -4,17 +4,17 @@ use super::{Scenario, Task, Words, words};
 use crate::model::{Lang, NodeId, Value, listed_with_and};
 use crate::sim::{ClientPlan, Intervention};
 
-/// The most nodes that a warning lists.
+/// The maximum number of nodes that a warning lists.
 const LISTED_MAX: usize = 6;
-/// The first value with three letters. From here on, the value of a manual request is taken to be the author's word.
+/// Manual request values with three or more letters are assumed to be words that the author chose.
 const FIRST_WORD: Value = Value(26 + 26 * 26);
 
 impl Scenario {
-    /// The ways in which the run or its texts differ from what the document appears to say.
+    /// Returns warnings about ways in which the run or its texts may differ from what the author intended.
     #[doc(hidden)]
     #[must_use]
     pub fn warnings(&self) -> Vec<Words> {
-        // These are generated, and their readers have no document to correct.
+        // Recordings and handouts are generated, so the user has no file to correct.
         if self.recording.is_some() || self.handout.is_some() {
             return Vec::new();
         }
@@ -123,7 +123,8 @@ impl Scenario {
         })
     }
 
-    /// The author's texts, grouped by the field that contains them. The first text of a step is its sentence.
+    /// Returns the author's texts, grouped by the field that contains them. The first text of a story step is its
+    /// caption.
     pub(super) fn authored_texts(&self) -> Vec<(String, Vec<&Words>)> {
         let mut all = vec![("title".to_owned(), vec![&self.title]), ("text".to_owned(), vec![&self.text])];
         for (index, beat) in self.story.iter().enumerate() {
@@ -145,8 +146,8 @@ impl Scenario {
         all
     }
 
-    /// Adds a warning for each id in the author's texts that one of their `names` replaces. The gallery's texts use ids on
-    /// purpose, and so does an author who keeps the protocol's default names.
+    /// Adds a warning for each node ID in the author's text that is displayed as a custom name. Gallery texts and
+    /// default names are exempt, because IDs are intentional there.
     fn rewritten_sentences(&self, warnings: &mut Vec<Words>) {
         let is_built_in = |text: &str| {
             let literal = serde_json::Value::from(text).to_string();

@@ -1,28 +1,28 @@
-//! Texts that are written or made while the program runs, in every language.
+//! Localised text that is created at run time.
 
 use crate::model::{Lang, Said, Text, languages};
 
 macro_rules! declare {
     ([] $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)+) => {
-        /// A text in every language. Where it is empty in one, another is shown in its place.
+        /// An owned text in every supported language. An empty translation falls back to another language.
         #[derive(Clone, Debug, PartialEq, Eq, Default, serde::Serialize, serde::Deserialize)]
         #[allow(missing_docs, reason = "the fields are the codes of the languages")]
         pub struct Words { $(pub $code: String),+ }
 
         impl Words {
-            /// Makes the text in each language.
+            /// Builds the text by calling `text` for each language.
             #[must_use]
             pub fn each(mut text: impl FnMut(Lang) -> String) -> Self {
                 Self { $($code: text(Lang::$lang)),+ }
             }
 
-            /// The text in this language, which may be empty.
+            /// Returns the text in `lang` without any fallback, so it may be empty.
             #[must_use]
             pub const fn own(&self, lang: Lang) -> &String {
                 match lang { $(Lang::$lang => &self.$code),+ }
             }
 
-            /// The text in this language, to change it.
+            /// Returns a mutable reference to the text in `lang`.
             pub const fn own_mut(&mut self, lang: Lang) -> &mut String {
                 match lang { $(Lang::$lang => &mut self.$code),+ }
             }
@@ -32,7 +32,7 @@ macro_rules! declare {
 languages!(declare, []);
 
 impl Words {
-    /// A text in English and Chinese.
+    /// Creates a text from its English and Chinese versions.
     #[must_use]
     pub fn new(en: impl Into<String>, zh: impl Into<String>) -> Self {
         let mut words = Self::only(Lang::En, en);
@@ -40,13 +40,13 @@ impl Words {
         words
     }
 
-    /// A text with a value for each `{name}`.
+    /// Fills in the `{name}` placeholders of a template in every language.
     #[must_use]
     pub fn with(text: &Text, values: &[(&str, &dyn Said)]) -> Self {
         Self::each(|lang| text.with(lang, values))
     }
 
-    /// A text in one language.
+    /// Creates a text that exists in only one language.
     #[must_use]
     pub fn only(lang: Lang, text: impl Into<String>) -> Self {
         let mut words = Self::default();
@@ -54,7 +54,7 @@ impl Words {
         words
     }
 
-    /// The text in `lang`, or else in the first language that has it.
+    /// Returns the text in `lang`, falling back to the first non-empty translation.
     #[must_use]
     pub fn get(&self, lang: Lang) -> &str {
         let texts =
@@ -69,7 +69,7 @@ impl Said for Words {
     }
 }
 
-/// A text in every language, with values: `words!("a list of {most}", most)`.
+/// Formats a translated template in every language, as in `words!("a list of {most}", most)`.
 macro_rules! words {
     ($en:literal $(,)?) => {
         $crate::scenario::Words::from(text!($en))

@@ -1,24 +1,26 @@
-//! Remembers how a document has put its quorums, so that it means the same when another field is varied.
+//! Records how a scenario file specified its quorums, so that they keep their meaning when another field is varied.
 
-/// The phases whose threshold is pinned even while it is the usual one, and those whose rule is `dual`.
-/// This does not change the run, so all values are equal.
+/// Records which phases have an explicitly set (pinned) threshold, even one that equals the default, and which have
+/// the quorum rule `dual`. This does not affect the run, so all values compare equal.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct AsWritten {
-    /// A bit for each phase, by its index.
+    /// A bit mask of the phases whose quorum thresholds are pinned, so that weight changes do not recompute them.
     pub(super) thresholds: u8,
     pub(super) duals: u8,
-    /// The pinned phases of a second run; `None`: as in the first.
+    /// The bit mask of phases with pinned thresholds in the second run of a comparison, or `None` if it equals the
+    /// first run's.
     pub(super) second: Option<u8>,
 }
 
 impl AsWritten {
-    /// The same, with the two runs exchanged.
+    /// Returns a copy with the pinned phases of the two compared runs swapped.
     pub(super) fn swapped(self) -> Self {
         Self { thresholds: self.second.unwrap_or(self.thresholds), second: Some(self.thresholds), ..self }
     }
 
-    /// The pinned phases of the first run, to be changed without those of a second.
+    /// Returns the first run's bit mask of phases with pinned thresholds for editing, without affecting the run
+    /// that it is compared with.
     pub(super) fn pins_mut(&mut self) -> &mut u8 {
         self.second.get_or_insert(self.thresholds);
         &mut self.thresholds

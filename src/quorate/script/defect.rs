@@ -1,15 +1,15 @@
-//! The reason for which a node is stopped.
+//! The errors and exceeded limits that stop a scripted node.
 
 use super::sandbox::{Cause, Halt};
 use super::spec::kept;
 use crate::model::{Arg, NodeId, NodeSet, Quote, Text, Witness};
 use std::fmt::Display;
 
-/// The most characters of a script's own words in the sentence.
+/// The maximum number of characters of a script's own error text that are shown.
 const DETAIL_MAX: usize = 200;
-/// The name of the line among the values of a witness.
+/// The name of the error message placeholder that holds the script's line number.
 pub(super) const LINE: &str = "line";
-/// The cause of a stop that proves nothing about the script.
+/// The message for a wall-clock timeout, which does not prove that the script is wrong.
 pub(super) const TOO_SLOW: Text = text!(
     "a single step exceeded the wall-clock time limit. This computer may just be slow, so the run is \
      inconclusive."
@@ -41,13 +41,13 @@ pub(crate) fn exceeds_limit(witness: &Witness) -> bool {
     .any(|cause| witness.arg("cause") == Some(cause.into()))
 }
 
-/// A mistake of a script, or a limit that it has passed.
+/// An error in a script, or a limit that the script exceeded.
 #[derive(Debug)]
 pub(super) struct Defect {
-    /// The end of a sentence, with `{detail}`.
+    /// The message template, which completes "S1 stopped: …" and may contain `{detail}`.
     cause: Text,
     detail: String,
-    /// 0 if it is not known.
+    /// The line number in the script, or 0 if it is unknown.
     line: u32,
 }
 
@@ -56,7 +56,7 @@ impl Defect {
         Self { cause, detail: Quote::one_line(&detail.to_string(), DETAIL_MAX), line: 0 }
     }
 
-    /// The same defect in a line, unless it has one.
+    /// Sets the line number, unless it is already known.
     pub(super) fn at(self, line: u32) -> Self {
         Self { line: if self.line == 0 { line } else { self.line }, ..self }
     }
@@ -66,7 +66,8 @@ impl Defect {
             0 => text!("{node} stopped: {cause}"),
             _ => text!("{node} stopped at line {line}: {cause}"),
         };
-        // A sentence is filled in three times. The detail comes last, so that its own braces stay as they are.
+        // Placeholders are expanded in three passes. The detail is inserted last, so that braces in it are not
+        // expanded.
         let args = vec![
             ("node", node.into()),
             (LINE, Arg::Wide(self.line.into())),
@@ -86,7 +87,7 @@ impl From<Halt> for Defect {
             Cause::Clock => TOO_SLOW,
             Cause::Memory => OUT_OF_MEMORY,
             Cause::Depth => TOO_DEEP,
-            // The journal tries again without freezing, after which this cannot be the cause.
+            // The journal retries with freezing disabled, so `TouchedFrozenObject` never reaches this point.
             Cause::Frozen | Cause::NoInterpreter => {
                 text!("the script interpreter is not available here.")
             }

@@ -1,4 +1,5 @@
-//! The steps that the nodes of a run have taken, and the interpreters that can take further ones.
+//! Records every step (handler call) that scripted nodes have taken, and holds the JavaScript runtimes that execute
+//! new steps.
 
 use super::defect::{Defect, RUN_TOO_LARGE};
 use super::node::Timer;
@@ -10,55 +11,57 @@ use std::rc::Rc;
 const DRIVER: &str = include_str!("driver.js");
 const DISK: &str = include_str!("disk.js");
 
-/// The size of a journal at which its run stops as too long, in bytes.
+/// The journal size, in bytes, at which the run stops because it is too long.
 const BYTES_MAX: usize = 128 << 20;
-/// The size that counts for a step, and for each of its effects and timers. It must not depend on the target.
+/// The nominal size of a journal entry, excluding its effects and timers. Sizes are fixed, so that the journal's
+/// limit is the same on every platform.
 const STEP_BYTES: usize = 512;
 const EFFECT_BYTES: usize = 96;
-/// The most steps in a row that a node takes at one moment.
+/// The maximum number of consecutive steps that a node may take without time advancing.
 const SPINS_MAX: u32 = 2_000;
-/// The most steps that are replayed to show `node.state`.
+/// The maximum number of steps that are replayed to show `node.state`.
 const INSPECTED_MAX: usize = 3_000;
 
-/// An input of a node.
+/// The input that triggers one step of a scripted node.
 pub(super) struct Stimulus {
-    /// The input as the driver takes it.
+    /// The input in the JSON format that `driver.js` expects.
     pub(super) json: Rc<str>,
     pub(super) fired: Option<Timer>,
-    /// The number of timers, requests and own messages in a row since time last passed.
+    /// The number of consecutive timers, requests and self-addressed messages since time last advanced.
     pub(super) spins: u32,
 }
 
-/// A step after a certain history.
+/// One recorded step of a node, with its input and outcome.
 #[derive(Debug)]
 pub(super) struct Page {
-    /// Its index in the journal.
+    /// The entry's index in the journal.
     pub(super) number: usize,
-    /// The step before it; `None` for a start.
+    /// The index of the node's previous step, or `None` if this step starts the node.
     earlier: Option<usize>,
     pub(super) input: Rc<str>,
     pub(super) outcome: Outcome,
 }
 
-/// Realms, each with the step that it took last. The one that was used last comes last.
+/// Cached JavaScript runtimes, each with the index of its last step, least recently used first.
 type Realms = Vec<(usize, Realm)>;
 
-/// A script, and how its realms are opened.
+/// A script's source code, and the options for starting its runtimes.
 #[derive(Default)]
 struct Program {
     source: String,
-    /// Whether it has touched an entry that `disk.js` had frozen. New realms then freeze nothing, and write the whole disk.
+    /// Whether to stop freezing stored log entries, which `disk.js` does to write the disk incrementally. This is
+    /// set once the script touches a frozen entry, and new runtimes then write the whole disk.
     minds_freezing: bool,
 }
 
-/// All steps of a run.
+/// The recorded steps of all scripted nodes in a run.
 #[derive(Default)]
 pub(super) struct Journal {
     program: Program,
     pub(super) pages: Vec<Rc<Page>>,
     known: BTreeMap<(Option<usize>, Rc<str>), usize>,
     realms: Realms,
-    /// Looking at a state can run the script's getters, so it has a realm that the run never uses.
+    /// A separate runtime for inspecting state, because inspection can run the script's getters.
     inspected: Realms,
     bytes: usize,
 }
@@ -72,7 +75,8 @@ impl Journal {
         self.bytes > BYTES_MAX
     }
 
-    /// The step that follows another, after which the node was in the state `before`.
+    /// Returns the journal entry for handling `input` after the entry at index `previous_step`, and runs the script
+    /// if there is none yet. `before` is the node's state before the input.
     pub(super) fn step(
         &mut self,
         member: Member,
@@ -87,7 +91,7 @@ impl Journal {
                 Ok(realm) => self.realms.push((number, realm)),
                 Err(defect) => outcome.stop(before, &defect),
             }
-            // Each node may have a twin. The others belong to lives that have ended.
+            // Keep two runtimes per node, in case it has a twin. Any others belong to past incarnations.
             if self.realms.len() > 2 * member.nodes {
                 self.realms.remove(0);
             }
@@ -113,7 +117,7 @@ impl Journal {
                 "",
             ));
         }
-        // The run only asks now and then whether the journal is full.
+        // The simulator checks only occasionally whether the journal is full.
         if self.bytes > 2 * BYTES_MAX {
             return Err(Defect::new(RUN_TOO_LARGE, BYTES_MAX >> 20));
         }
@@ -134,7 +138,8 @@ impl Journal {
         thrown.map_or(Ok(realm), |halt| Err(halt.into()))
     }
 
-    /// Repeats a step in a separate realm with a probe of `driver.js`, and returns the line that the probe finds.
+    /// Repeats the handler call at journal index `number` in a separate runtime, and returns the source line of the
+    /// statement that `probe` selects (see `driver.js`).
     pub(super) fn probe(&self, number: usize, probe: &str) -> Option<u32> {
         let (page, probe) = (self.pages.get(number)?, format!(r#"["probe",0,null,{probe}]"#));
         let (_, mut missed) = nearest(&mut Vec::new(), &self.pages, page.earlier);
@@ -145,7 +150,7 @@ impl Journal {
         noted.or(thrown.map(|halt| halt.line))
     }
 
-    /// The fields of `node.state` after a step, as texts; `None` if that takes too long, or fails.
+    /// Returns the formatted fields of `node.state` after a step, or `None` if that fails or needs too long a replay.
     pub(super) fn state(&mut self, page: &Page) -> Option<Vec<(String, String)>> {
         let number = if page.outcome.state.defect.is_some() { page.earlier? } else { page.number };
         let (realm, missed) = nearest(&mut self.inspected, &self.pages, Some(number));
@@ -162,7 +167,7 @@ impl Journal {
     }
 }
 
-/// A function that is named like a handler which the script lacks, and that nothing uses, was meant to be exported.
+/// Reports a missing `export` if the script declares an otherwise unused function with the name of a missing handler.
 fn refuse_unexported(handler: &str, source: &str) -> Result<(), Defect> {
     let code = source.lines().map(|line| line.split("//").next().unwrap_or_default());
     let uses = code
@@ -185,7 +190,8 @@ fn refuse_unexported(handler: &str, source: &str) -> Result<(), Defect> {
     }
 }
 
-/// Takes the realm that is nearest before a step, if there is one, and lists the inputs since, the latest first.
+/// Removes and returns the cached runtime that is closest before `step`, if any, with the inputs that it must
+/// replay, latest first.
 fn nearest<'a>(
     realms: &mut Realms,
     pages: &'a [Rc<Page>],
@@ -202,17 +208,17 @@ fn nearest<'a>(
     (None, missed)
 }
 
-/// What a realm has done with an input.
+/// The result of passing one input to a JavaScript runtime.
 struct Answer {
     realm: Realm,
     list: String,
-    /// The error that has ended the list.
+    /// The exception that ended the step, if any.
     thrown: Option<Halt>,
 }
 
 impl Program {
-    /// Hands a realm, or else a new one, the inputs that it has missed and then `input`. After [`Cause::Frozen`],
-    /// a new realm will not halt for that cause.
+    /// Replays the `missed` inputs in the given runtime, or in a new one, and then passes it `input`.
+    /// [`HaltCause::TouchedFrozenObject`] disables freezing in all new runtimes.
     fn call(&mut self, realm: Option<Realm>, missed: &[&str], input: &str) -> Result<Answer, Halt> {
         let answer = realm.map_or_else(|| self.open(), Ok).and_then(|mut realm| {
             missed.iter().rev().try_for_each(|input| realm.call(input).map(drop))?;

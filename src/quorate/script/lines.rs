@@ -1,4 +1,4 @@
-//! The lines of a script behind the records of its run.
+//! Maps trace records to the script lines that caused them.
 
 use super::ID;
 use super::defect::{LINE, TOO_SLOW};
@@ -6,13 +6,13 @@ use super::spec::Why;
 use crate::model::{Arg, Fact, Violation, Witness};
 use crate::sim::{Cluster, Detail, Kind, Record, Sieve};
 
-/// The line, from 1, that sent a script's message.
+/// Returns the 1-based script line that sent a message.
 #[must_use]
 pub fn line_of_message(message: &Fact) -> Option<u32> {
     Some(message.args[1]).filter(|line| *line > 0)
 }
 
-/// The line, from 1, that caused the record with this index; `None` if it was no script's doing.
+/// Returns the 1-based script line that caused the record at index `place`, or `None` if no script caused it.
 #[must_use]
 pub fn line_of(run: &dyn Cluster, place: usize) -> Option<u32> {
     let trace = run.trace();
@@ -36,20 +36,21 @@ pub fn line_of(run: &dyn Cluster, place: usize) -> Option<u32> {
     })
 }
 
-/// The first defect that has stopped a scripted node, with its line; that is 0 if it is not known.
+/// Returns the first defect that stopped a scripted node, with its line number (0 if unknown).
 #[must_use]
 pub fn defect(run: &dyn Cluster) -> Option<(u32, &Violation)> {
     run.violations().iter().find_map(|violation| Some((line_in(&violation.witness)?, violation)))
 }
 
-/// Whether this is a stop by the clock, which proves nothing about a script.
+/// Returns whether a defect is a wall-clock timeout, which does not prove that the script is wrong.
 #[doc(hidden)]
 #[must_use]
 pub fn is_undecided(defect: &Witness) -> bool {
     defect.args.contains(&("cause", TOO_SLOW.into()))
 }
 
-/// The line of a defect, which is 0 if it is not known. `None` for any other witness.
+/// Returns the script line at which an error stopped a node (0 if unknown), or `None` if the violation is not a
+/// script error.
 pub(crate) fn line_in(defect: &Witness) -> Option<u32> {
     defect
         .args

@@ -1,4 +1,5 @@
-//! A script's message: any JSON, of which a few fields decide how it is drawn.
+//! Messages between scripted nodes. A message is any JSON object, and a few well-known fields determine how it is
+//! drawn.
 
 use super::defect::{Defect, MESSAGE_TOO_LARGE};
 use super::wire;
@@ -8,10 +9,10 @@ use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The largest message, in KB of JSON.
+/// The maximum size of a message, in KB of JSON.
 const BODY_KB_MAX: usize = 64;
 
-/// A message with the line that sent it.
+/// A script's JSON message, with the source line that sent it.
 #[derive(Clone, Debug)]
 pub(super) struct Body(Rc<Sent>);
 
@@ -19,7 +20,8 @@ pub(super) struct Body(Rc<Sent>);
 struct Sent {
     brief: Fact,
     json: Quote,
-    /// What liars have made of it. The trace quotes these after they have arrived.
+    /// The versions of this message that Byzantine nodes have forged. They are kept alive because the trace refers
+    /// to their text after delivery.
     forged: RefCell<Vec<Body>>,
 }
 
@@ -62,7 +64,7 @@ fn tone(body: &Json) -> Tone {
     }
 }
 
-/// Changes the last `value` in a message that is a client's. Returns whether there is one.
+/// Falsifies the last `value` field in a message that holds a client value. Returns whether such a field exists.
 fn forge_value(part: &mut Json) -> bool {
     if wire::value(&part["value"]).is_some_and(|value| value != Value::LIE) {
         part["value"] = Value::LIE.to_string().into();

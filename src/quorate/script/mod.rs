@@ -1,11 +1,11 @@
-//! Nodes that people write in JavaScript, as a protocol like any other.
+//! Runs user-written JavaScript nodes as an ordinary protocol.
 //!
-//! Problem: the simulator copies nodes and replays them, and a live interpreter can do neither. Idea: a node is its place
-//! in a journal of the run, which has the outcome of each input after each history. Only a new input reaches the
-//! interpreter, so a rewind runs no JavaScript, and closures and promises stay alive between steps.
+//! The simulator clones and replays nodes, which a live interpreter cannot do. A node's state is therefore a
+//! position in a journal that records the outcome of every step. Only new inputs reach the interpreter, so
+//! rewinding runs no JavaScript, and closures and promises survive between steps.
 //!
-//! `driver.js` gives the script its `node`, and lists the calls of a step. That list comes out of the [`sandbox`], so
-//! nothing in it is trusted. `docs/book/en/reference/scripts.md` describes the interface.
+//! `driver.js` provides the script's `node` object and logs the calls made in each step. That log comes from the
+//! [`sandbox`], so it is untrusted. `docs/book/en/reference/scripts.md` describes the interface.
 //!
 //! One adapter implements `Protocol` for all scripts and receives the source code through `Settings`. It is not listed
 //! in the catalogue. Each node has its own QuickJS runtime. QuickJS is linked into native builds and loaded as a
@@ -35,10 +35,10 @@ pub(crate) use lines::line_in;
 pub use lines::{defect, is_undecided, line_of, line_of_message};
 pub(crate) use spec::entry;
 
-/// The name of the protocol in documents.
+/// The protocol ID of scripts in scenario files.
 pub const ID: &str = "script";
-/// The longest source, in bytes.
+/// The maximum size of a script's source, in bytes.
 pub const SOURCE_MAX: usize = 64 * 1024;
 
-/// The only phase.
+/// The only quorum phase that scripts have.
 pub(crate) const QUORUM: crate::model::Phase = 0;

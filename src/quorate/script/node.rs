@@ -1,4 +1,4 @@
-//! A scripted node as the simulator sees it.
+//! The adapter that implements `Protocol` for scripted nodes.
 
 use super::journal::{Journal, Page, Stimulus};
 use super::message::Body;
@@ -16,7 +16,7 @@ use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The most variables that are listed, and the most characters of each.
+/// The maximum number of variables that the inspector lists for a node.
 const VARIABLES_MAX: usize = 100;
 const VARIABLE_MAX: usize = 2_000;
 
@@ -38,7 +38,7 @@ impl Durable for Disk {
     }
 }
 
-/// A timer, by its code.
+/// A script's timer, identified by its index in the protocol's timer list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Timer(pub(super) u8);
 
@@ -56,7 +56,7 @@ impl TimerKind for Timer {
 pub(super) struct Config {
     spec: &'static Spec,
     rule: Rule,
-    /// The rule as the driver takes it.
+    /// The quorum rule in the JSON format that `driver.js` expects.
     quorums: Rc<str>,
     pub(super) journal: Rc<RefCell<Journal>>,
 }
@@ -64,12 +64,13 @@ pub(super) struct Config {
 /// A node that runs a script.
 #[derive(Clone, Debug)]
 pub(super) struct Script {
-    /// The journal of the configuration with which it started, and its last step there.
+    /// The record of handler calls that all nodes of the run share, taken from the `Config` that this node started
+    /// with.
     journal: Rc<RefCell<Journal>>,
     page: Rc<Page>,
-    /// The rule that the script knows.
+    /// The quorum rule that was last passed to the script.
     quorums: Rc<str>,
-    /// The time of its last step, and its [spins](Stimulus::spins) then.
+    /// The time of the node's last step, and its [count of steps](ScriptInput::zero_time_steps) at that time.
     spins: (LocalTime, u32),
 }
 
@@ -130,7 +131,7 @@ impl Protocol for Script {
             Input::Message { from, message } => {
                 ("message", format!(r#""{from}",{}"#, message.json()), None, from == turn.me)
             }
-            // A search lets any timer run out, but a script only expects those that it has set.
+            // A search may fire any timer, but a script only expects the timers that it has set.
             Input::Timer(timer) => match self.state().timers.iter().find(|running| running.timer == timer) {
                 Some(running) => ("timer", running.name.to_string(), Some(timer), true),
                 None => return,

@@ -1,5 +1,5 @@
-//! What is checked in a script's run. The shared properties explain a violation by what a correct protocol would have
-//! done; here their sentences say only what was seen.
+//! The properties that are checked for scripts. The shared properties explain a violation in terms of a correct
+//! protocol, so their messages are rewritten here to state only what was observed.
 
 use super::QUORUM;
 use super::node::Script;
@@ -26,7 +26,7 @@ impl Listed for Script {
             ]
         },
         goals: |_| Goals {
-            // The deadlines of liveness come from a protocol's time-outs, which a script does not declare.
+            // Liveness deadlines are derived from a protocol's timeouts, which a script does not declare.
             eventually: Vec::new(),
             sometimes: vec![
                 Box::new(Point::leader_elected()),
@@ -40,7 +40,8 @@ impl Listed for Script {
     };
 }
 
-/// A shared property, and what becomes of its witness.
+/// A property check that is shared with the built-in protocols, with a function that rewords or suppresses its
+/// violations for scripts.
 #[derive(Clone)]
 struct Adapted<P>(P, fn(Witness, &dyn Nodes, &Step<'_>) -> Option<Witness>);
 
@@ -64,12 +65,12 @@ impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
     }
 }
 
-/// Election safety. A node that is a quorum alone shows that it leads before its term is on disk, and so before any other
-/// can know. If it restarts, and no node has that term, the election has not happened.
+/// Election safety for scripts. A node that is a quorum by itself reports leadership before its term is on disk,
+/// and so before any other node can know. If it restarts and no node has that term, the election is disregarded.
 #[derive(Clone, Hash)]
 struct Elections {
     safety: ElectionSafety,
-    /// The last leader that was a quorum alone, with its term and the elections before it.
+    /// The last leader that was a quorum by itself, with its term and the checker's state before its election.
     sole: Option<(NodeId, u32, ElectionSafety)>,
 }
 
@@ -152,8 +153,8 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
     Some(Witness { quorums: None, ..witness })
 }
 
-/// Raft's properties of logs are only expected of entries with terms. A node that is a quorum alone shows a term or a
-/// commit before it is on disk, and may rightly forget it in a crash.
+/// Suppresses a violation of Raft's log properties if no entry has a term, or if one node is a quorum by itself.
+/// Such a node reports a term or commit before it is on disk, and may legitimately lose it in a crash.
 fn of_terms(witness: Witness, nodes: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
     let has_terms = |node| nodes.inspect(node).log.is_some_and(|log| log.last_term() > Term(0));
     let is_quorum = |node| nodes.rule().is_quorum(QUORUM, NodeSet::only(node));

@@ -1,4 +1,4 @@
-//! Replays a run to list each call of a handler, with its input, its output and the node's state around it.
+//! Replays a run to list each handler call, with its input, its output and the node's state before and after.
 
 use super::journal::{Journal, Page};
 use super::node::Script;
@@ -14,11 +14,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The most events and interpreter steps in a replay, which is not split into time slices.
+/// The maximum number of events in a replay. Replays are bounded because they are not time-sliced.
 pub(crate) const EVENTS_MAX: u32 = 10_000;
 pub(crate) const WORK_MAX: u64 = 30_000_000;
 
-/// What a node shows and stores between two steps.
+/// A scripted node's reported and persisted state between two steps.
 #[derive(Clone, Default)]
 pub(crate) struct Snapshot {
     pub has_role: bool,
@@ -53,9 +53,9 @@ impl From<&State> for Snapshot {
     }
 }
 
-/// A message that a step sends.
+/// A message that a handler sent.
 pub(crate) struct Sent {
-    /// The index of that step.
+    /// The index of the handler call that sent the message.
     pub step: usize,
     pub to: NodeId,
     pub text: String,
@@ -74,7 +74,7 @@ impl Sent {
 }
 
 pub(crate) enum Input {
-    /// The node starts with this disk.
+    /// The node starts with these disk contents, given as JSON.
     Start(String),
     Timer {
         name: String,
@@ -90,14 +90,14 @@ pub(crate) struct Reply {
     pub line: u32,
 }
 
-/// One call of a handler.
+/// One call of a script's event handler.
 pub(crate) struct Step {
     pub index: usize,
     pub event: u32,
     pub at: Time,
     pub node: NodeId,
     pub input: Input,
-    /// For a restart, the last state whose writes had reached the disk.
+    /// The state before the call. After a restart, this is the last state whose writes had reached the disk.
     pub before: Snapshot,
     pub after: Snapshot,
     pub sent: Vec<Rc<Sent>>,
@@ -106,7 +106,7 @@ pub(crate) struct Step {
     pub is_lost: bool,
 }
 
-/// The statement of a step whose line is wanted.
+/// Selects the script statement, within one handler call, whose line number is to be found.
 pub(crate) enum Probe {
     /// The first write to the log.
     Log,
@@ -150,7 +150,7 @@ impl Replay {
         }
     }
 
-    /// Runs a step again to find the line of a statement.
+    /// Repeats the handler call with index `step` to find the script line of the statement that `probe` selects.
     pub fn line(&self, step: usize, probe: &Probe) -> Option<u32> {
         let probe = match probe {
             Probe::Log => serde_json::json!({ "log": true }),

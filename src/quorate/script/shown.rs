@@ -1,4 +1,4 @@
-//! What a script has passed to `node.show`, for the picture and the properties.
+//! The state that a script reports through `node.show`, which the diagram and the property checks use.
 
 use super::defect::Defect;
 use super::spec::{LEADER, kept};
@@ -10,12 +10,12 @@ use crate::model::{
 use serde_json::Value as Json;
 use std::hash::Hasher;
 
-/// The most fields of its own that a node's card has.
+/// The maximum number of custom fields on a node's card.
 const ROWS_MAX: usize = 4;
-/// The most characters of a name or a value there.
+/// The maximum number of characters of a field's name or value on a card.
 const CHIP_MAX: usize = 18;
 
-/// All that is shown but the log.
+/// The state that a script passed to `node.show`, except for its log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Shown {
     pub(super) role: u8,
@@ -70,13 +70,13 @@ impl Shown {
     }
 }
 
-/// A value as people write it: a text without quotes.
+/// Formats a JSON value for display, without quotes if it is a string.
 pub(super) fn plain(value: &Json) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-/// The log with the first `kept` entries of the log before, whose memory it shares, and then these. Also returns the number of
-/// entries that both begin with.
+/// Builds a log from the first `kept` entries of `before`, whose memory it shares, followed by `entries`. Also
+/// returns the length of the two logs' common prefix.
 pub(super) fn log(kept: Index, entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
     let Json::Array(entries) = entries else {
         return Err(Defect::new(
@@ -99,8 +99,8 @@ pub(super) fn entry(mut entry: Json) -> Entry {
     Entry { term: Term(term.as_ref().and_then(wire::whole).unwrap_or(0)), command: command(&entry) }
 }
 
-/// The command that an entry or a decision stands for. One that is no client's operation is told from others by its
-/// fingerprint, and drawn as its value if it has one.
+/// Converts a log entry or decision to a command. If it is not a client operation, it is identified by its hash,
+/// and drawn as its value if it has one.
 fn command(entry: &Json) -> Command {
     if let Some(op) = [&entry["op"], &entry["command"], entry].into_iter().find_map(wire::op) {
         let request = entry["id"].as_str().and_then(wire::request_id).map(|(request, _)| request);

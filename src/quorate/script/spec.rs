@@ -1,4 +1,4 @@
-//! The description of a script's protocol, made from its vocabulary.
+//! Builds a script's protocol description from the message, timer and role names in its source.
 
 use super::node::Script;
 use super::vocabulary::Vocabulary;
@@ -10,16 +10,17 @@ use crate::model::{
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-/// The most timers with computed names that a node has running.
+/// The maximum number of running timers per node whose names are computed at run time.
 pub(super) const COMPUTED_TIMERS: usize = 100;
-/// The beginning of their names in documents. No literal of a vocabulary begins so.
+/// The prefix that scenario files use for timers with computed names. No name extracted from a script starts with it.
 pub(super) const COMPUTED: char = '#';
-/// The most bytes of [`kept`] texts.
+/// The maximum total size of the strings that [`intern`] stores.
 const KEPT_MAX: usize = 16 << 20;
 
 const ARGS: &[(&str, ArgKind)] = &[("term", ArgKind::Number), ("line", ArgKind::Number)];
 
-/// The roles that every script has. The first is that of a node that shows none, or a computed one.
+/// The roles that every script has. The first is used if a node reports no role, or one whose name is computed at
+/// run time.
 const ROLES: [RoleWord; 5] = [
     RoleWord { id: "node", name: text!("node"), rank: 0 },
     RoleWord { id: "defective", name: text!("stopped by an error"), rank: 1 },
@@ -30,7 +31,7 @@ const ROLES: [RoleWord; 5] = [
 pub(super) const DEFECTIVE: u8 = 1;
 pub(super) const LEADER: u8 = 4;
 
-/// The rules, in the order of [`RULES`].
+/// The rules that explain a scripted node's actions in the trace, in the order of [`RULES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Why {
     Say,
@@ -60,7 +61,7 @@ const RULES: [RuleWord; Why::Stop as usize + 1] = [
     rule("Stop", Notice::Notable, text!("{me} stops because of an error in its code.")),
 ];
 
-/// What all scripts have in common.
+/// The parts of the protocol description that all scripts share.
 pub(super) const SPEC: Spec = Spec {
     summary: text!("Nodes that run your own JavaScript."),
     epoch: Epoch { name: text!("term"), kind: ArgKind::Number },
@@ -75,7 +76,8 @@ pub(super) const SPEC: Spec = Spec {
     ..Spec::named(ID, text!("Your script"))
 };
 
-/// The protocol of a source. Entries are never freed, so sources with the same names share one.
+/// Returns the catalogue entry for a script. Entries are never freed, so scripts with the same message, timer and
+/// role names share one.
 pub(crate) fn entry(source: &str) -> &'static Entry {
     static ENTRIES: Mutex<Vec<(Vocabulary, &Entry)>> = Mutex::new(Vec::new());
     let names = Vocabulary::of(source);
@@ -89,7 +91,8 @@ pub(crate) fn entry(source: &str) -> &'static Entry {
     entry
 }
 
-/// Each name in each tone. The first name is for messages whose `type` is computed or missing.
+/// Builds a message kind for each combination of message name and tone (plain, routine, accepting or rejecting).
+/// The first name is for messages whose `type` is computed or missing.
 fn messages(names: &Vocabulary) -> &'static [MessageWord] {
     let own = names.messages.iter().map(String::as_str).filter(|name| *name != "message");
     let tones = [(Tone::Plain, ""), (Tone::Routine, ""), (Tone::Yes, " ✓"), (Tone::No, " ✗")];
@@ -116,7 +119,7 @@ fn roles(names: &Vocabulary) -> &'static [RoleWord] {
     let mut roles = ROLES.to_vec();
     for name in &names.roles {
         if name.eq_ignore_ascii_case("leader") {
-            // Only then is a time without a leader worth telling.
+            // Periods without a leader are only worth narrating if the script has a leader role.
             roles[usize::from(LEADER)].rank = 3;
         }
         if ROLES.iter().all(|role| role.id != name) {
@@ -127,7 +130,8 @@ fn roles(names: &Vocabulary) -> &'static [RoleWord] {
     roles.leak()
 }
 
-/// A short text for a label or a sentence, which need one that lives for ever.
+/// Interns a short text, because labels and messages need `'static` strings. Returns "…" for new texts once the
+/// pool is full.
 pub(super) fn kept(text: &str) -> &'static str {
     static KEPT: Mutex<(BTreeSet<&str>, usize)> = Mutex::new((BTreeSet::new(), 0));
     let (texts, bytes) = &mut *KEPT.lock().unwrap_or_else(PoisonError::into_inner);

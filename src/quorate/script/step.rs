@@ -1,4 +1,4 @@
-//! One step of a node: checks the calls that the driver has listed, and turns them into effects.
+//! Validates the calls that a script made in one step, as logged by `driver.js`, and converts them to effects.
 
 use super::defect::{DISK_TOO_LARGE, Defect, TOO_MANY_CALLS, VALUE_TOO_LARGE};
 use super::message::Body;
@@ -11,14 +11,14 @@ use serde_json::Value as Json;
 use std::iter::repeat_n;
 use std::rc::Rc;
 
-/// The most calls of `node` and `console` in a step.
+/// The maximum number of calls to `node` and `console` in one step.
 const CALLS_MAX: usize = 2_000;
-/// The largest disk, and the most of any other value but a message, in KB of JSON.
+/// The maximum size of the disk, and of any other value except a message, in KB of JSON.
 const VALUE_KB_MAX: usize = 256;
-/// The longest timer, in ms. No run lasts as long.
+/// The maximum timer delay in ms, which is longer than any run.
 const TIMER_MS_MAX: f64 = 3_600_000.0;
 
-/// A node between two steps, as far as it is known outside the interpreter.
+/// The part of a scripted node's state that is visible outside the interpreter.
 #[derive(Clone, Debug, Default)]
 pub(super) struct State {
     pub(super) disk: Disk,
@@ -28,13 +28,12 @@ pub(super) struct State {
     pub(super) defect: Option<Rc<Witness>>,
 }
 
-/// A timer that is set.
 #[derive(Clone, Debug)]
 pub(super) struct Running {
     pub(super) timer: Timer,
-    /// Its name as JSON.
+    /// The timer's name as JSON.
     pub(super) name: Rc<str>,
-    /// The line that set it.
+    /// The script line that set the timer.
     line: u32,
 }
 
@@ -44,7 +43,7 @@ impl State {
     }
 }
 
-/// A node's place in its cluster.
+/// A node's ID, with its cluster's size and protocol description.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Member {
     pub(super) me: NodeId,
@@ -52,23 +51,23 @@ pub(super) struct Member {
     pub(super) spec: &'static Spec,
 }
 
-/// The outcome of an input.
+/// The new state and the effects that result from one step of a script.
 #[derive(Debug)]
 pub(super) struct Outcome {
     pub(super) state: State,
     pub(super) effects: Vec<Effect<Script>>,
-    /// The size of a disk that the list has only as a patch.
+    /// The size of the disk contents that were rebuilt from patches, which the call log's length does not include.
     pub(super) patched_bytes: usize,
-    /// The texts that the effects refer to.
+    /// The interned strings that the effects refer to, which are stored here to keep them alive.
     quotes: Vec<Quote>,
     pub(super) member: Member,
-    /// The number of entries that were committed before, and are still the same.
+    /// The number of previously committed entries that this step left unchanged.
     settled: Index,
     line_of_show: u32,
 }
 
 impl Outcome {
-    /// A step that has done nothing yet. `fired` is the timer that causes it, if one does.
+    /// Creates the initial result of a script's handler call. `fired` is the timer that triggered the call, if any.
     pub(super) fn new(member: Member, state: State, fired: Option<Timer>) -> Self {
         let settled = state.commit();
         let mut step = Self {
@@ -87,7 +86,7 @@ impl Outcome {
         step
     }
 
-    /// Carries out the driver's list.
+    /// Applies each call in the driver's call log.
     pub(super) fn read(&mut self, list: &str) -> Result<(), Defect> {
         let before = Rc::clone(&self.state.shown);
         for (count, call) in list.lines().enumerate() {
@@ -155,7 +154,8 @@ impl Outcome {
         Ok(())
     }
 
-    /// Writes the disk, if it has changed: the driver cannot tell an entry from an equal one that has replaced it.
+    /// Persists the disk only if it has changed, because the driver also reports an entry that was replaced by an
+    /// equal one.
     fn persist(&mut self, json: &str) -> Result<(), Defect> {
         if json.len() > VALUE_KB_MAX * 1024 {
             return Err(Defect::new(DISK_TOO_LARGE, VALUE_KB_MAX));
@@ -188,7 +188,7 @@ impl Outcome {
         Some(self.state.timers.remove(place).timer)
     }
 
-    /// The timer of this name, or else one for computed names that is not running.
+    /// Returns the timer with this name, or else an unused timer from the pool for computed names.
     fn free_timer(&self, name: &str) -> Result<Timer, Defect> {
         let is_free = |timer| self.state.timers.iter().all(|running| running.timer != timer);
         let mut timers = self.member.spec.timers.iter().zip((0..).map(Timer));
@@ -237,7 +237,7 @@ impl Outcome {
         self.quotes.push(quote);
     }
 
-    /// Stops the node as it was before the step. Of the step, only what it printed is left.
+    /// Stops the node and restores its state from before the step. Only the step's printed output is kept.
     pub(super) fn stop(&mut self, before: &State, defect: &Defect) {
         self.effects
             .retain(|effect| matches!(effect, Effect::Because(rule) if rule.code == Why::Print as u8));
@@ -251,10 +251,10 @@ impl Outcome {
     }
 }
 
-/// The text that a patch of `disk.js` makes of the one `before`. It ends early once it is too large for a disk.
+/// Applies a patch from `disk.js` to the JSON text `before`. Stops early once the result exceeds the disk size limit.
 fn patched(before: &str, patch: &str) -> Option<String> {
     let is_ascii = before.is_ascii();
-    // JavaScript counts units of UTF-16.
+    // JavaScript offsets count UTF-16 code units.
     let offset = |units: &Json| {
         let units = wire::whole(units)? as usize;
         if is_ascii {
@@ -276,7 +276,7 @@ fn unquoted(json: &str) -> String {
     parse(json).map_or_else(|_| json.to_owned(), |text| plain(&text))
 }
 
-/// A mistake that the driver has noticed.
+/// Returns the error for an API misuse that the driver detected.
 fn misuse(name: &str, detail: &str) -> Defect {
     let cause = match name {
         "set-in-message" => {

@@ -1,24 +1,24 @@
 //! The names of a script's messages, timers and roles.
 //!
-//! A document refers to them before anything has run, so they are read from the string literals of the source. This is
-//! no parser: it finds the same names in code that is half typed, and a name too many does no harm.
+//! A scenario file refers to these names before the script has run, so they are extracted from the string literals
+//! in the source. The source is not parsed, so incomplete code works too. A false positive is harmless.
 
 use crate::model::NodeId;
 
-/// The most names of each kind. A message has four codes, and a record has one byte for a code.
+/// The maximum number of names of each kind. Each message type needs four codes, and a trace record stores a code
+/// in one byte.
 const NAMES_MAX: usize = 60;
-/// The longest name, in bytes.
 const NAME_MAX: usize = 48;
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 const SET_TIMER: &str = "setTimer";
 
-/// The names in a source.
+/// The message, timer and role names found in a script's source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Vocabulary {
     pub(super) messages: Vec<String>,
     pub(super) timers: Vec<String>,
     pub(super) roles: Vec<String>,
-    /// Whether it may set timers besides `timers`.
+    /// Whether the script may set timers that are not listed in `timers`.
     pub(super) computes_timers: bool,
 }
 
@@ -54,7 +54,7 @@ fn add(names: &mut Vec<String>, name: &str) {
     }
 }
 
-/// The quoted texts that could be names, each between the source before and after it.
+/// Returns each string literal that could be a name, as (preceding source, literal, following source).
 fn literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
     source.match_indices(QUOTES).filter_map(|(place, quote)| {
         let (before, rest) = (&source[..place], &source[place + 1..]);
@@ -65,7 +65,8 @@ fn literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
     })
 }
 
-/// The field that a literal is assigned to or compared with, or the function whose first argument it is.
+/// Returns the identifier that precedes a literal: the field that it is assigned to or compared with, or the
+/// function that takes it as the first argument.
 fn last_word(before: &str) -> &str {
     let before = before.trim_end_matches(|c: char| c.is_whitespace() || ":=!(".contains(c));
     before.rsplit(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default()

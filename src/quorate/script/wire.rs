@@ -1,17 +1,17 @@
-//! Rules, requests, answers and values as a script sees them.
+//! Converts quorum rules, requests, replies and values to and from the JSON that scripts use.
 
 use super::QUORUM;
 use super::defect::Defect;
 use crate::model::{ClientId, Expr, Key, NodeId, Op, Outcome, RequestId, Rule, Value};
 use serde_json::{Value as Json, json};
 
-/// Reads a value that the driver has written.
+/// Parses JSON written by the JavaScript driver.
 pub(super) fn parse(text: &str) -> Result<Json, Defect> {
     let cause = text!("a value is nested more than 127 levels deep or contains invalid text: {detail}");
     serde_json::from_str(text).map_err(|_| Defect::new(cause, text))
 }
 
-/// The weights, and the threshold or the rule that decides in its place.
+/// Encodes the node weights as JSON, followed by the quorum threshold or the quorum expression that replaces it.
 pub(super) fn quorums(rule: &Rule) -> String {
     let weights = NodeId::all(rule.nodes()).map(|node| json!([node.to_string(), rule.weight_of(node).0]));
     let decides = rule.other(QUORUM).map_or_else(|| rule.threshold(QUORUM).0.into(), expression);
@@ -25,8 +25,9 @@ fn expression(rule: &Expr) -> Json {
     }
 }
 
-/// The arguments of the handler `request`; `None` if scripts have no such operation. The id names the operation, because
-/// the meaning of an answer depends on it, and any node may give the answer.
+/// Encodes the arguments of a script's `request` handler, or returns `None` if scripts do not support the
+/// operation. The ID includes the operation's name, because the meaning of a reply depends on it and any node may
+/// reply.
 pub(super) fn request(id: RequestId, op: Op) -> Option<String> {
     let (f, rest) = match (op, op.key()?) {
         (Op::Read { .. }, _) => ("read", String::new()),
@@ -37,7 +38,7 @@ pub(super) fn request(id: RequestId, op: Op) -> Option<String> {
     Some(format!(r#""{id}:{f}",{{"f":"{f}","key":"{}"{rest}}}"#, op.key()?))
 }
 
-/// The request with this id, and the name of its operation.
+/// Parses an encoded request ID into the ID and the name of the operation.
 pub(super) fn request_id(id: &str) -> Option<(RequestId, &str)> {
     let (numbers, f) = id.strip_prefix('c')?.split_once(':')?;
     let (client, seq) = numbers.split_once('.')?;
@@ -45,7 +46,7 @@ pub(super) fn request_id(id: &str) -> Option<(RequestId, &str)> {
     Some((RequestId { client, seq: seq.parse().ok()? }, f))
 }
 
-/// The outcome that an answer to the operation `f` stands for.
+/// Parses a script's reply to the operation named `f`.
 pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, Defect> {
     let is_known = |field: &String| ["value", "refused", "redirect"].contains(&field.as_str());
     if !answer.as_object().is_some_and(|fields| fields.keys().all(is_known)) {
@@ -81,7 +82,7 @@ pub(super) fn value(letters: &Json) -> Option<Value> {
     Value::parse(letters).or_else(|| (letters == Value::LIE.to_string()).then_some(Value::LIE))
 }
 
-/// Reads an operation as [`request`] has written it.
+/// Parses an operation in the format of [`encode_request`].
 pub(super) fn op(op: &Json) -> Option<Op> {
     let key = Key::parse(op["key"].as_str()?)?;
     match op["f"].as_str()? {

@@ -1,5 +1,5 @@
-//! Aimed faults: a first run shows when and where something happens, and faults are placed just before or
-//! after it, at that node or around it.
+//! Targeted faults. A trial run shows when and where notable events happen. Faults are then injected just before or
+//! after those events, at the same node or on its links.
 
 use super::draft::Draft;
 use crate::model::{Log, NodeId, NodeSet, Notice, Span, Time};
@@ -7,22 +7,24 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Delay, FaultType, Kind, Moment as SeekTo, Progress};
 use std::collections::BTreeSet;
 
-/// Something notable that happened in the first run.
+/// The time and node of a notable event in the trial run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Moment {
     pub(super) at: Time,
     pub(super) node: NodeId,
 }
 
-/// The most moments that are kept as targets.
+/// The maximum number of events that are kept as fault targets.
 const MOMENTS_MAX: usize = 4_096;
-/// The most slices of the first run that are computed, as a scenario may be very expensive.
+/// The maximum number of simulator calls, of `WORK_PER_SLICE` each, in the trial run that finds fault targets. A
+/// scenario may be very expensive to simulate.
 const SLICES_MAX: u32 = 40;
-/// The same for runs that are repeated many times.
+/// The maximum number of simulator calls, of `WORK_PER_SLICE` each, in a run that scores a candidate schedule. It
+/// is low because there are many candidates.
 const FORESIGHT_SLICES_MAX: u32 = 8;
 const SLICE: u32 = 5_000;
 
-/// A run, computed to its end or for this many slices.
+/// Simulates the scenario until it ends or has been advanced `slices` times by `WORK_PER_SLICE`.
 fn ran(scenario: &Scenario, slices: u32) -> Box<dyn Cluster> {
     let mut run = scenario.run();
     for _ in 0..slices {
@@ -33,9 +35,9 @@ fn ran(scenario: &Scenario, slices: u32) -> Box<dyn Cluster> {
     run
 }
 
-/// The number of different histories that the nodes hold at a time: the epochs of their last log entries, or of the
-/// last accepted proposals. 1 if all agree; the maximum if a property is violated. The second number is the length
-/// of the trace, as a measure of the cost.
+/// Returns the number of distinct histories among the nodes at time `at`, and the trace length as a measure of
+/// cost. Histories are compared by the term of the last log entry and the ballot of the last accepted proposal. The
+/// count is 1 if all nodes agree, and `usize::MAX` if a property is violated.
 pub(super) fn differing(scenario: &Scenario, at: u64) -> (usize, usize) {
     let mut scenario = scenario.clone();
     scenario.duration = Span(at).min(scenario.duration);
@@ -52,7 +54,7 @@ pub(super) fn differing(scenario: &Scenario, at: u64) -> (usize, usize) {
     (held.collect::<BTreeSet<_>>().len(), took)
 }
 
-/// The notable moments of a run without further changes.
+/// Runs the scenario unchanged and returns its notable events.
 pub(super) fn survey(scenario: &Scenario) -> Vec<Moment> {
     let run = ran(scenario, SLICES_MAX);
     let (trace, spec) = (run.trace(), scenario.spec());
@@ -83,7 +85,7 @@ pub(super) fn survey(scenario: &Scenario) -> Vec<Moment> {
     moments
 }
 
-/// Adds a few faults near these moments.
+/// Adds a few faults close to the given events.
 pub(super) fn take(draft: &mut Draft, moments: &[Moment]) {
     for _ in 0..1 + draft.chance.below(5) {
         let somewhere = Moment { at: Time(draft.chance.below(draft.length())), node: draft.any_node() };

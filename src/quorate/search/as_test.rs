@@ -1,10 +1,10 @@
-//! Writes a failure as a Rust test, which can be pasted into any crate that depends on `quorate`.
+//! Exports a counterexample as a Rust test, which can be pasted into any crate that depends on `quorate`.
 
 use crate::model::Lang;
 use crate::scenario::{Scenario, to_json_pretty};
 
-/// A `#[test]` that runs a scenario and fails if a property is violated, with the property's name, the time
-/// and a sentence. The result is deterministic.
+/// Returns the source of a `#[test]` that runs the scenario and fails if a property is violated. The failure
+/// message gives the property, the time and an explanation. The result is deterministic.
 ///
 /// ```
 /// use quorate::{scenario, search::as_test};
@@ -32,7 +32,7 @@ fn {name}() {{
     )
 }
 
-/// The check of a document of a built-in protocol.
+/// The test code that checks a scenario for a built-in protocol.
 const CHECK: &str = r#"let scenario = quorate::scenario::from_json(document).expect("a scenario");
     let mut run = scenario.run();
     while run.advance(10_000) == quorate::sim::Progress::Running {}
@@ -46,21 +46,20 @@ const CHECK: &str = r#"let scenario = quorate::scenario::from_json(document).exp
         .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));"#;
 
-/// The greatest number of `#` in a row after a quotation mark. The delimiters of the raw string need one
-/// more.
+/// Returns the length of the longest sequence of `#` after a quotation mark. The raw string's delimiters need one more.
 fn longest_run(text: &str) -> usize {
     let runs = text.split('"').skip(1).map(|rest| rest.chars().take_while(|c| *c == '#').count());
     runs.max().unwrap_or(0)
 }
 
-/// Whether a character must be escaped in source code: invisible ones, and those that change the text
-/// direction, which the compiler rejects.
+/// Returns whether a character must be escaped in source code, because it is invisible or changes the text
+/// direction (which the compiler rejects).
 fn is_hidden(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Escapes every hidden character of a JSON text. Such characters can only occur within its strings.
+/// Escapes the invisible characters in JSON text. They can only occur inside strings.
 fn escaped(json: &str) -> String {
     let mut out = String::with_capacity(json.len());
     for c in json.chars() {
@@ -78,7 +77,7 @@ fn one_line(text: &str) -> String {
     text.chars().map(|c| if is_hidden(c) { ' ' } else { c }).collect::<String>().trim().to_owned()
 }
 
-/// A function name made of the protocol and the ASCII letters and digits of the title.
+/// Builds a function name from the protocol ID and the ASCII letters and digits of the title.
 fn name(title: &str, protocol: &str) -> String {
     let mut out = String::from(protocol);
     for word in title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()) {

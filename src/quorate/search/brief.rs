@@ -1,28 +1,29 @@
-//! Brief schedules, for nodes so slow that only some hundred runs can be tried.
+//! Short fault schedules, for nodes that are so slow that only a few hundred runs can be tried.
 //!
-//! They need no trial runs, and most do not wait for timers or clients. In a *race*, several nodes act within a round
-//! trip while others restart. In a *relay*, two nodes lead in turn, and leave work unfinished.
+//! These schedules need no trial runs, and most do not wait for timers or clients. In a *race*, several nodes act
+//! within one round trip while others restart. With *alternating leaders*, two nodes lead in turn and leave work
+//! unfinished.
 
 use super::draft::Draft;
 use super::rounds::{self, quorum};
 use crate::model::{Key, NodeId, NodeSet, Op, Span};
 use crate::sim::{Delay, FaultType, Intervention};
 
-/// The length of a schedule until its end is known, in time units.
+/// The provisional duration of a schedule while it is being built, in typical message delays.
 const LENGTH: u64 = 200;
 
-/// A brief schedule that is being drawn.
+/// Builds one short fault schedule, for nodes that are slow to simulate.
 struct Brief<'a> {
     draft: &'a mut Draft,
-    /// Whether the scenario's clients write, and read. Nodes get no other kinds of requests.
+    /// Whether the scenario has writes. Nodes are only sent the kinds of request that the scenario uses.
     writes: bool,
     reads: bool,
-    /// The time from a timeout to the election, in µs: a round trip if nodes ask first, as in a pre-vote.
+    /// The time from a timeout to the start of the election, in µs. It is one round trip if there is a pre-vote.
     lag: u64,
 }
 
-/// Draws a schedule; the kinds alternate with its number. `elects`: whether nodes hold elections;
-/// `asks_first`: whether these begin with a message, not with a timer.
+/// Generates a short schedule, whose kind depends on `number`. `has_pre_vote` means that a message starts the
+/// election instead of a timer.
 pub(super) fn play(draft: &mut Draft, number: u64, elects: bool, asks_first: bool) {
     let clients = &draft.scenario.clients;
     let (mut writes, mut reads) = (!clients.is_empty(), clients.iter().any(|client| client.reads > 0));
@@ -44,7 +45,7 @@ pub(super) fn play(draft: &mut Draft, number: u64, elects: bool, asks_first: boo
 }
 
 impl Brief<'_> {
-    /// Random faults, with the scenario's own clients.
+    /// Adds random faults and keeps the scenario's own clients.
     fn storm(&mut self) {
         self.draft.end_by(LENGTH / 2 * self.draft.unit);
         self.draft.vary_links();
@@ -59,7 +60,7 @@ impl Brief<'_> {
         }
     }
 
-    /// Removes clients and disturbances.
+    /// Removes all clients, faults, manual actions and weight changes.
     fn clear(&mut self) {
         let scenario = &mut self.draft.scenario;
         scenario.clients.clear();
@@ -92,7 +93,7 @@ impl Brief<'_> {
                 self.write(actor, now)
             }
             if restarts {
-                // Usually a voter, just after the actor's message has arrived.
+                // Usually restart a voter, just after the acting node's message has arrived.
                 let draws = [self.draft.any_node(), self.draft.any_node(), self.draft.any_node()];
                 let node = draws.into_iter().find(|node| !rivals.contains(node)).unwrap_or(draws[0]);
                 self.restart(node, now + self.lag + unit + unit / 8);
@@ -132,14 +133,14 @@ impl Brief<'_> {
         self.end(now + 8 * self.draft.unit);
     }
 
-    /// Two nodes, which differ if there are that many.
+    /// Picks two random nodes, which are distinct unless the cluster has only one node.
     fn rivals(&mut self) -> [NodeId; 2] {
         let first = self.draft.any_node();
         let others: Vec<NodeId> = self.draft.everyone().iter().filter(|node| *node != first).collect();
         [first, self.draft.pick(&others).unwrap_or(first)]
     }
 
-    /// The nodes that an actor reaches: usually all but its rival.
+    /// Picks the nodes that `actor` can reach, usually all except `rival`.
     fn voters(&mut self, actor: NodeId, rival: NodeId) -> NodeSet {
         match self.draft.chance.below(6) {
             0 => self.draft.everyone(),
@@ -148,10 +149,10 @@ impl Brief<'_> {
         }
     }
 
-    /// Lets a node stand for election. Returns a time just after its votes have arrived.
+    /// Makes `actor` start an election. Returns a time just after its votes have arrived.
     fn elect(&mut self, actor: NodeId, turn: u64, now: u64) -> u64 {
         let unit = self.draft.unit;
-        // It may still take itself for the leader, and may have missed a term.
+        // The node may still believe that it is the leader, and may have missed a term.
         if turn >= 2 || self.draft.one_in(4) {
             self.restart(actor, now);
         }
@@ -161,7 +162,8 @@ impl Brief<'_> {
         now + self.lag + 3 * unit
     }
 
-    /// Sends requests to a new leader, and reads at the old one. Returns the end of the turn.
+    /// Sends requests to the new leader `actor` and a read to the old leader `rival`. Returns the time at which
+    /// this leader's turn ends.
     fn serve(&mut self, actor: NodeId, rival: NodeId, mut now: u64) -> u64 {
         let (unit, leader) = (self.draft.unit, NodeSet::only(actor));
         let others = self.draft.everyone().minus(leader);
@@ -170,7 +172,8 @@ impl Brief<'_> {
         }
         for _ in 0..self.draft.chance.below(3) {
             if self.draft.one_in(3) {
-                // What follows overtakes this write, or the answers arrive in a later turn.
+                // Slow the links so that later messages overtake this write, or its replies arrive under a later
+                // leader.
                 let (from, to, most) =
                     if self.draft.one_in(2) { (leader, others, 16) } else { (others, leader, 100) };
                 let extra = Delay::Constant(self.draft.quarters(most / 2, most));

@@ -1,15 +1,15 @@
-//! Changes of a scenario's times, windows and nodes that keep it valid.
+//! Mutations of a scenario's times, fault windows and nodes that keep the scenario valid.
 
 use crate::model::{NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
 use crate::scenario::{DURATION_MAX, Scenario};
 use crate::sim::{FaultType, Intervention, Which};
 
-/// The shortest window of a fault, in µs.
+/// The minimum duration of a fault, in µs.
 const WINDOW_LEAST: u64 = 1_000;
 
-/// Every time in a scenario, in a fixed order: the start and end of each fault, interventions, changes of
-/// weights, and the first requests of clients.
+/// Returns all times in a scenario in a fixed order: the start and end of each fault, manual actions, weight
+/// changes and client start times.
 pub(super) fn times(scenario: &Scenario) -> Vec<Time> {
     let mut times = Vec::new();
     // The closure returns each time unchanged.
@@ -61,7 +61,7 @@ pub(super) fn each_time(scenario: &mut Scenario, mut change: impl FnMut(usize, T
     }
 }
 
-/// The scenario with all its times later, and as much longer.
+/// Returns the scenario with all events delayed by `by` and its duration extended to match.
 pub(crate) fn postponed(scenario: &Scenario, by: Span) -> Scenario {
     let duration = Span(scenario.duration.0 + by.0);
     if duration > DURATION_MAX {
@@ -78,8 +78,8 @@ const fn nearest(at: Time, grid: u64) -> Time {
     Time((at.0 + us / 2) / us * us)
 }
 
-/// Proposal number `place` with rounded times: first all times on each grid, coarse ones first, then single
-/// times.
+/// Returns the `index`-th shrink candidate with rounded times. The first candidates round all times to each grid,
+/// coarsest first. The rest round a single time.
 pub(super) fn rounder(best: &Scenario, place: usize, grids: &[u64]) -> Option<Scenario> {
     let mut scenario = best.clone();
     if let Some(grid) = grids.get(place) {
@@ -96,8 +96,8 @@ pub(super) fn rounder(best: &Scenario, place: usize, grids: &[u64]) -> Option<Sc
     Some(scenario)
 }
 
-/// Proposal number `place` in which everything from some time on happens earlier: by the whole interval since
-/// the time before, or by three quarters, half or a quarter of it.
+/// Returns the `index`-th shrink candidate that shortens the gap between two consecutive events by 100, 75, 50 or
+/// 25 %. All later events move earlier by that amount.
 pub(super) fn sooner(best: &Scenario, place: usize) -> Option<Scenario> {
     let mut all = times(best);
     all.push(Time(0));
@@ -111,10 +111,10 @@ pub(super) fn sooner(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// The distances by which a time is moved, in ms.
+/// The offsets by which a single event is moved, in ms.
 const NUDGES: [i64; 6] = [-50, -20, -10, 10, 20, 50];
 
-/// Proposal number `place` in which a single time is a little earlier or later.
+/// Returns the `index`-th shrink candidate in which a single event is slightly earlier or later.
 pub(super) fn nudged(best: &Scenario, place: usize) -> Option<Scenario> {
     let (which, by) = (place / NUDGES.len(), NUDGES[place % NUDGES.len()] * 1_000);
     if which >= times(best).len() {
@@ -125,7 +125,7 @@ pub(super) fn nudged(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// Proposal number `place` in which a node changes sides in a partition.
+/// Returns the `index`-th shrink candidate in which a node moves to the other side of a partition.
 pub(super) fn reshaped(best: &Scenario, place: usize) -> Option<Scenario> {
     let nodes = best.instances();
     let mut scenario = best.clone();
@@ -143,10 +143,10 @@ pub(super) fn reshaped(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// Proposals per fault: lasting to the end of the run, or as long as one of the next four faults of its kind.
+/// Each fault can be extended to the end of the run, or to the end of one of the next four faults of the same kind.
 const OF_A_FAULT: usize = 5;
 
-/// Proposal number `place` in which a fault lasts longer and so replaces later ones.
+/// Returns the `index`-th shrink candidate in which a fault is extended so that it can replace later faults.
 pub(super) fn window(best: &Scenario, place: usize) -> Option<Scenario> {
     let (which, how) = (place / OF_A_FAULT, place % OF_A_FAULT);
     let mut scenario = best.clone();
@@ -164,13 +164,13 @@ pub(super) fn window(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// Proposal number `place` without one of the nodes. The others are renumbered. A threshold that was the
-/// usual one stays the usual one; any other stays as it is, so that no smaller quorum decides than before.
+/// Returns the `index`-th shrink candidate with one node removed and the others renumbered. Default thresholds are
+/// recomputed. Custom thresholds are kept, so that their quorums do not become smaller.
 pub(super) fn without_node(best: &Scenario, place: usize) -> Option<Scenario> {
     let nodes = best.weights.len();
     // The last nodes are removed first, so that the others keep their names.
     let gone = NodeId::at(nodes.checked_sub(1 + place)?);
-    // A quorum system is one for all its nodes.
+    // An explicit quorum system is only valid for its full set of nodes.
     if nodes <= 3 || best.quorums.is_some() || best.has_topology() {
         return None;
     }
@@ -187,7 +187,7 @@ pub(super) fn without_node(best: &Scenario, place: usize) -> Option<Scenario> {
     }
     if gone.index() < scenario.names.len() {
         scenario.names.remove(gone.index());
-        // A node that is named by its id gets another one.
+        // Clear names that look like node IDs, because the IDs change.
         scenario.names.iter_mut().filter(|name| NodeId::parse(name).is_some()).for_each(String::clear);
     }
     if gone.index() < scenario.logs.len() {

@@ -1,4 +1,4 @@
-//! A schedule that is being drawn, and all that can be added to it.
+//! A builder that adds random faults, timeouts and requests to a scenario to produce a schedule.
 
 use super::sight::Sight;
 use crate::catalogue::Assumption;
@@ -7,30 +7,30 @@ use crate::quorum::Rule;
 use crate::scenario::{EVERY_LEAST, FAULTS_MAX, INTERVENTIONS_MAX, Scenario};
 use crate::sim::{Delay, FaultSpec, FaultType, Force, Intervention, Network, Pace, Plan, Stream, storm};
 
-/// The longest run of a schedule, in µs, except for those of `failovers`.
+/// The maximum duration of a schedule, in µs. It does not apply to the schedules in `failovers`.
 pub(super) const LENGTH_MAX: u64 = 3_000_000;
-/// The shortest run of a schedule, in µs.
+/// The minimum duration of a schedule, in µs.
 const LENGTH_LEAST: u64 = 200_000;
-/// The first value that is proposed by hand, `ya`. Clients of a short run never get that far.
+/// Injected writes count their values from here (`ya`). The clients of a short run never reach this value.
 const FIRST_VALUE: u32 = 650;
 
-/// A schedule that is being drawn.
+/// A fault schedule under construction.
 #[derive(Clone)]
 pub(super) struct Draft {
     pub(super) scenario: Scenario,
     pub(super) chance: Stream,
-    /// The typical delay of a message, in µs.
+    /// The typical message delay in µs, which is the schedule's time unit.
     pub(super) unit: u64,
     pub(super) rule: Rule,
     proposals: u32,
-    /// The code of the timer after which a node starts an election or the like, if there is one.
+    /// The code of the timer that makes a node start an election or its equivalent, if there is one.
     stands: Option<u8>,
-    /// Assumptions that this schedule must not violate.
+    /// The protocol's assumptions about faults and timing, which the generated faults and actions must not violate.
     granted: &'static [Assumption],
 }
 
 impl Draft {
-    /// A draft of a scenario with its rule, its time unit, and the timer after which its nodes stand for election.
+    /// Creates a builder that starts from `scenario`.
     pub(super) const fn new(
         scenario: Scenario,
         rule: Rule,
@@ -41,7 +41,7 @@ impl Draft {
         Self { scenario, chance, unit, rule, proposals: 0, stands, granted: &[] }
     }
 
-    /// A copy of the draft that continues with other random numbers.
+    /// Returns a copy of the builder with a different random stream.
     pub(super) fn branch(&mut self) -> Self {
         let chance = Stream::of(self.chance.bits(), Force::Search, 2, 0);
         Self { scenario: self.scenario.clone(), chance, rule: self.rule.clone(), ..*self }
@@ -71,19 +71,19 @@ impl Draft {
         self.scenario.duration.0
     }
 
-    /// A random length of time between `least` and `most` quarters of a time unit.
+    /// Returns a random duration in µs, between `least` and `most` quarters of the typical message delay.
     pub(super) fn quarters(&mut self, least: u64, most: u64) -> u64 {
         let quarters = least + self.chance.below(most.saturating_sub(least) + 1);
         (self.unit * quarters / 4).max(1)
     }
 
-    /// Makes the run at least this many time units long, within the limit.
+    /// Extends the run to at least `units` typical message delays, up to the maximum duration.
     pub(super) fn last(&mut self, units: u64) {
         let length = (units * self.unit).min(LENGTH_MAX) / 1_000 * 1_000;
         self.scenario.duration = Span(length.max(self.length()));
     }
 
-    /// Rounds a time down: to whole ms if time units are much longer than that, for easier reading.
+    /// Rounds a time down for readability, to 1 ms if the time unit is much longer than that, or else to 0.1 ms.
     pub(super) fn round(&self, at: u64) -> u64 {
         let grid = if self.unit >= 4_000 { 1_000 } else { 100 };
         at / grid * grid
@@ -94,7 +94,7 @@ impl Draft {
         self.window(kind, self.round(from), self.round(until));
     }
 
-    /// Adds a fault within the run, if the schedule [admits](Self::admitted) it.
+    /// Adds a fault without rounding its times, if the schedule [allows](Self::constrain_fault) it.
     pub(super) fn window(&mut self, kind: FaultType, from: u64, until: u64) {
         if self.scenario.faults.len() < FAULTS_MAX
             && let Some(fault) = self.admitted(kind, from, until)
@@ -103,7 +103,8 @@ impl Draft {
         }
     }
 
-    /// The fault as the schedule can have it, if at all. A window that would reach the end of the run is left open.
+    /// Adjusts a fault to the run's duration and assumptions, or returns `None` if that is impossible. A fault that
+    /// would reach the end of the run becomes permanent.
     fn admitted(&self, kind: FaultType, from: u64, until: u64) -> Option<FaultSpec> {
         if from >= self.length() || until <= from {
             return None;
@@ -113,11 +114,11 @@ impl Draft {
         if self.is_granted(&fault) {
             return Some(fault);
         }
-        // A fault without an end may keep the assumptions where one with an end does not.
+        // A permanent fault may satisfy assumptions that a temporary fault violates.
         Some(fault.with_end(None)).filter(|fault| self.is_granted(fault))
     }
 
-    /// Whether a fault keeps all assumptions of the schedule.
+    /// Returns whether a fault satisfies all assumptions of the schedule.
     fn is_granted(&self, fault: &FaultSpec) -> bool {
         self.granted.is_empty() || {
             let plan = Plan { faults: vec![fault.to_released()], ..Plan::calm(self.rule.clone(), 0) };
@@ -125,7 +126,8 @@ impl Draft {
         }
     }
 
-    /// Sets the assumptions of the schedule, and removes everything that violates them.
+    /// Restricts the schedule to a protocol's assumptions about faults and timing, and removes the faults and
+    /// manual actions that violate them.
     pub(super) fn grant(&mut self, granted: &'static [Assumption]) {
         self.granted = granted;
         let admitted = |fault: FaultSpec| {
@@ -148,7 +150,7 @@ impl Draft {
         }
     }
 
-    /// Lets a timer of a node run out, usually one that the page shows.
+    /// Fires a random timer on a node, preferring the timers that the playground shows.
     pub(super) fn time_out(&mut self, node: NodeId, at: u64) {
         let timers = self.scenario.spec().timers;
         let mut codes: Vec<u8> = (0..timers.len()).map(|code| code as u8).collect();
@@ -161,13 +163,13 @@ impl Draft {
         }
     }
 
-    /// Lets any timer of a node run out.
+    /// Fires a timer on a node, chosen uniformly from all timers.
     pub(super) fn any_timer(&mut self, node: NodeId, at: u64) {
         let timer = self.chance.below(self.scenario.spec().timers.len() as u64) as u8;
         self.run_out(node, timer, at);
     }
 
-    /// Lets a node start an election or the like by a timeout.
+    /// Fires a timer on a node, usually the one that starts an election or its equivalent.
     pub(super) fn stand(&mut self, node: NodeId, at: u64) {
         let other = self.one_in(8);
         match self.stands.filter(|_| !other) {
@@ -176,7 +178,7 @@ impl Draft {
         }
     }
 
-    /// Lets a timer run out, if the protocol has it and the run lasts that long.
+    /// Fires a timer, if the protocol has that timer and `at` is within the run.
     pub(super) fn run_out(&mut self, node: NodeId, timer: u8, at: u64) {
         let at = Time(self.round(at));
         if usize::from(timer) < self.scenario.spec().timers.len() && at.0 < self.length() {
@@ -184,13 +186,13 @@ impl Draft {
         }
     }
 
-    /// A value that no other request writes.
+    /// Returns a value that no other request writes.
     pub(super) fn new_value(&mut self) -> Value {
         self.proposals += 1;
         Value(FIRST_VALUE + self.proposals)
     }
 
-    /// A random operation on a key.
+    /// Returns a random read, write or compare-and-set on `key`.
     pub(super) fn operation(&mut self, key: Key, sight: &Sight) -> Op {
         let value = self.new_value();
         match self.chance.below(4) {
@@ -227,7 +229,7 @@ impl Draft {
     }
 
     pub(super) fn reseed(&mut self) {
-        // Small enough for every JSON reader.
+        // Keep the seed small enough for every JSON parser.
         self.scenario.seed = self.chance.bits() >> 44;
     }
 
@@ -237,7 +239,7 @@ impl Draft {
         self.scenario.duration = Span(length / 1_000 * 1_000);
     }
 
-    /// Removes or moves some of the scenario's faults and interventions.
+    /// Randomly removes or shifts some of the scenario's faults, and removes some of its manual actions.
     pub(super) fn thin_out(&mut self) {
         if self.one_in(2) {
             return;
@@ -285,7 +287,7 @@ impl Draft {
         }
     }
 
-    /// Gives every message the same delay, and lets none be lost except by faults.
+    /// Gives every message the same delay, and disables random loss, duplication and disk latency.
     pub(super) fn in_step(&mut self) {
         let Network { delay, loss_ppm, duplicate_ppm, .. } = &mut self.scenario.network;
         *delay = Delay::Constant(self.unit);

@@ -1,7 +1,7 @@
-//! Additions to one schedule in four: at some moments a client reads from all nodes at once, and if the
-//! protocol supports it, clients ask for changes of weights.
+//! Extra events that are added to one in four schedules: simultaneous reads from all nodes, and weight changes if
+//! the protocol supports them.
 //!
-//! They have a random stream of their own, so that the rest of the schedule stays the same.
+//! These events use a separate random stream, so that they do not affect the rest of the schedule.
 
 use crate::check::linear::Model;
 use crate::model::{Key, NodeId, NodeSet, Op, Span, Time, Value};
@@ -23,7 +23,7 @@ pub(super) fn add(scenario: &mut Scenario, seed: u64, changes: bool) {
     }
 }
 
-/// At a few moments, reads `x` through every node.
+/// Reads the key `x` from every node, at a few random times.
 fn ask_everyone(scenario: &mut Scenario, chance: &mut Stream) {
     for _ in 0..1 + chance.below(3) {
         let at = Time(chance.below(scenario.duration.0) / 1_000 * 1_000);
@@ -36,7 +36,7 @@ fn ask_everyone(scenario: &mut Scenario, chance: &mut Stream) {
     }
 }
 
-/// A moment for a change of weights, usually when a fault begins: then the leader or the connections have
+/// Picks a time for a weight change. It is usually the start of a fault, when the leader or the connectivity has
 /// just changed.
 fn moment(scenario: &Scenario, chance: &mut Stream) -> Time {
     let begins: Vec<Time> = scenario.faults.iter().map(|planned| planned.fault.from).collect();
@@ -47,7 +47,7 @@ fn moment(scenario: &Scenario, chance: &mut Stream) -> Time {
     Time(at.0.min(scenario.duration.0) / 1_000 * 1_000)
 }
 
-/// A random rule that differs from the first one a little or a lot, with majorities as thresholds.
+/// Returns a majority quorum rule in which one or all of the initial weights are changed at random.
 fn rule(scenario: &Scenario, chance: &mut Stream) -> Rule {
     let mut weights = scenario.weights.clone();
     let place = chance.below(weights.len() as u64) as usize;
@@ -63,16 +63,16 @@ fn rule(scenario: &Scenario, chance: &mut Stream) -> Rule {
     Rule::new(&weights, &vec![majority; scenario.thresholds.len()])
 }
 
-/// The first value that is written here.
+/// The first value used by the writes that this module injects.
 const FIRST_VALUE: u32 = 700;
 
-/// The number of times that a pair of rules is drawn before giving up.
+/// The maximum number of attempts to generate two quorum rules whose quorums are disjoint from each other's, but
+/// overlap those of the initial rule.
 const DRAWS: u32 = 48;
 
-/// Two nodes that lead one after the other are each asked for a change of weights while only few nodes hear
-/// them; then the first one returns. The two new rules have quorums that miss each other. If possible, each
-/// change is so small that all quorums of the old and the new rule meet. Returns false if no such pair of
-/// rules was found.
+/// Asks two successive leaders to change the weights while each can reach only a few nodes, and then brings the
+/// first leader back. The two new rules have disjoint quorums. If possible, each change is small enough that the
+/// old and new quorums always overlap. Returns `false` if no such pair of rules was found.
 pub(super) fn contest(scenario: &mut Scenario, seed: u64, unit: u64) -> bool {
     let chance = &mut Stream::of(seed, Force::Search, 4, 0);
     let (base, pairs) = (scenario.rule(), scenario.spec().must_meet);
@@ -107,7 +107,7 @@ pub(super) fn contest(scenario: &mut Scenario, seed: u64, unit: u64) -> bool {
         let hand = Intervention::Timeout { node, timer: timer as u8, at };
         scenario.interventions.extend((0..times).map(|_| hand));
     };
-    // Each is elected within the time of two messages, and then loses its connection to most nodes.
+    // Each leader is elected within one round trip, and is then cut off from most nodes.
     let (again, more) = (1 + chance.below(2), 1 + chance.below(3));
     stand(a, quarter(0), again);
     stand(b, quarter(16), again);
@@ -120,8 +120,8 @@ pub(super) fn contest(scenario: &mut Scenario, seed: u64, unit: u64) -> bool {
     true
 }
 
-/// Cuts off a node for so long that the others continue without it. The others are asked to write, and then
-/// all nodes are asked to read.
+/// Isolates a node long enough for the others to continue without it. Sends writes to the others and reads to the
+/// isolated node.
 pub(super) fn cut_off(scenario: &mut Scenario, seed: u64, unit: u64) {
     let chance = &mut Stream::of(seed, Force::Search, 5, 0);
     let heaviest =
@@ -143,8 +143,8 @@ pub(super) fn cut_off(scenario: &mut Scenario, seed: u64, unit: u64) {
     }
 }
 
-/// Removes all other disturbances and sets every message to one time unit. Returns a start time after which
-/// `units` time units remain.
+/// Removes all faults and manual actions, and sets every message delay to `unit` µs. Returns a random start time in
+/// µs, and extends the run to last `units` message delays beyond it if possible.
 fn still(scenario: &mut Scenario, chance: &mut Stream, unit: u64, units: u64) -> u64 {
     scenario.set_faults(Vec::new());
     scenario.interventions.clear();

@@ -1,9 +1,10 @@
-//! Schedules for systems in which something outside the replicas promotes one.
+//! Fault schedules for systems in which an external agent promotes a replica to primary.
 //!
-//! Their time-outs may be thousands of times as long as a message takes, so a schedule has two scales. It is a few
-//! *blows*, each just after some writes. A blow lasts for a few messages or for a few time-outs, and so does the gap
-//! before the next. Most schedules keep the conditions of all that the set-up promises. An operator can lose a write
-//! under any settings, so the first schedules have none.
+//! The timeouts of these systems can be thousands of times longer than a message delay, so a schedule uses two time
+//! scales. It consists of a few faults, each just after some writes. Each fault, and each gap between faults, lasts
+//! either a few message delays or a few timeouts. Most schedules satisfy the preconditions of all the
+//! configuration's guarantees. The first schedules have no manual promotion, because that can lose a write under
+//! any settings.
 
 use super::aims::{self, Moment};
 use super::draft::{Draft, LENGTH_MAX};
@@ -11,42 +12,42 @@ use crate::model::{FOLLOW, NodeId, NodeSet, PROMOTE, PropertyKind, Span, SpanRan
 use crate::scenario::{DURATION_MAX, Scenario};
 use crate::sim::{Delay, FaultType, Intervention, Pace, Shutdown};
 
-/// The number of schedules before the first with a promotion by hand, unless the system or the scenario needs one.
+/// The number of initial schedules without a manual promotion, unless the system or the scenario needs one.
 const UNFORCED: u64 = 640;
-/// The number of schedules for each one that may break the conditions of a promise.
+/// One in this many schedules may violate the preconditions of a guarantee.
 const FREE_EVERY: u64 = 4;
-/// The most blows of a schedule.
+/// The maximum number of randomly timed failures in a schedule.
 const BLOWS_MAX: u64 = 6;
-/// The most periods of the scenario's own run that a schedule keeps, if they are longer than other schedules.
+/// The maximum length of the original run that a fault schedule keeps, as a multiple of the time that one failover
+/// takes. It applies only if it exceeds the usual maximum duration.
 const OWN_PERIODS_MAX: u64 = 8;
 
-/// What all schedules around a scenario share.
+/// Generates the failover schedules for one scenario.
 #[derive(Clone)]
 pub(super) struct Failovers {
-    /// The time in which the system gets over a failure, in µs.
+    /// The time that the system needs to recover from a failure, in µs.
     period: u64,
-    /// The length of the scenario's own run, as far as it is kept.
+    /// The duration of the part of the original run that schedules keep.
     length: u64,
     /// The nodes that keep a log.
     servers: Vec<NodeId>,
-    /// The first primary.
     first: NodeId,
-    /// Whether only an operator promotes, or one does in the scenario.
+    /// Whether the system has only manual promotion, or the scenario contains a manual promotion.
     has_operator: bool,
-    /// The properties that the set-up promises while nothing fails.
+    /// The properties that the configuration guarantees in a run without faults.
     promised: Vec<&'static str>,
 }
 
-/// A schedule that is being drawn.
+/// A failover schedule under construction.
 struct Play<'a> {
     of: &'a Failovers,
     draft: Draft,
-    /// The properties whose conditions it keeps.
+    /// The properties whose preconditions this schedule must satisfy.
     kept: &'a [&'static str],
 }
 
 impl Failovers {
-    /// `None` for a protocol that is no such system. `unit` is the typical delay of a message, in µs.
+    /// Returns `None` if the protocol is not a failover system. `unit` is the typical message delay, in µs.
     pub(super) fn new(scenario: &Scenario, unit: u64) -> Option<Self> {
         let period = scenario.entry.failover?(&scenario.settings).0.clamp(16 * unit, DURATION_MAX.0 / 6);
         let mut calm = Scenario { interventions: Vec::new(), ..scenario.unsaid() };
@@ -67,7 +68,7 @@ impl Failovers {
         })
     }
 
-    /// Draws the schedule with this number.
+    /// Generates the schedule with the given number.
     pub(super) fn play(&self, mut draft: Draft, number: u64) -> Scenario {
         let is_free = draft.one_in(FREE_EVERY);
         let is_forced = is_free && (number >= UNFORCED || self.has_operator) && !draft.one_in(3);
@@ -101,7 +102,8 @@ impl Failovers {
 }
 
 impl Play<'_> {
-    /// Varies the conditions, and usually removes the scenario's own events. Returns how long those that stay need.
+    /// Randomises the network and clients, and usually removes the scenario's own events. Returns the duration that
+    /// the remaining events need.
     fn prepare(&mut self, is_forced: bool) -> u64 {
         let draft = &mut self.draft;
         draft.scenario.duration = DURATION_MAX;
@@ -115,7 +117,7 @@ impl Play<'_> {
         if draft.one_in(2) {
             draft.scenario.clients.clear();
         }
-        // A client at its usual pace would make thousands of requests within one time-out.
+        // At its usual rate, a client would send thousands of requests within one timeout.
         let rest = Span(draft.round(self.of.period / 8));
         for client in &mut draft.scenario.clients {
             let (Pace::Closed { think: range, .. } | Pace::Open { every: range }) = &mut client.pace;
@@ -140,7 +142,7 @@ impl Play<'_> {
         self.of.length
     }
 
-    /// Adds something, unless it breaks a condition that the schedule keeps.
+    /// Calls `add`, and reverts its additions if they violate a precondition of a preserved guarantee.
     fn attempt(&mut self, add: impl FnOnce(&mut Draft)) {
         let (faults, hands) = (self.draft.scenario.fault_specs(), self.draft.scenario.interventions.len());
         add(&mut self.draft);
@@ -152,7 +154,7 @@ impl Play<'_> {
         }
     }
 
-    /// A random length of time between `least` and `most` eighths of a period.
+    /// Returns a random duration in µs, between `least` and `most` eighths of the failover period.
     fn periods(&mut self, least: u64, most: u64) -> u64 {
         let eighth = self.of.period / 8;
         least * eighth + self.draft.chance.below((most - least) * eighth + 1)
@@ -162,17 +164,17 @@ impl Play<'_> {
         self.draft.pick(&self.of.servers).unwrap_or(self.of.first)
     }
 
-    /// Usually a server.
+    /// Picks a random node, preferring nodes that keep a log.
     fn any_node(&mut self) -> NodeId {
         if self.draft.one_in(3) { self.draft.any_node() } else { self.any_server() }
     }
 
-    /// A node, and each other one by chance.
+    /// Returns a random set of nodes that contains `node`.
     fn with_others(&mut self, node: NodeId) -> NodeSet {
         self.draft.everyone().iter().filter(|other| *other == node || self.draft.one_in(2)).collect()
     }
 
-    /// Adds writes that are under way, or just acknowledged, at a time.
+    /// Adds writes that are in flight or have just been acknowledged at time `at`.
     fn write_before(&mut self, at: u64) {
         let node = if self.draft.one_in(2) { self.of.first } else { self.any_server() };
         for _ in 0..self.draft.chance.below(4) {
@@ -181,7 +183,7 @@ impl Play<'_> {
         }
     }
 
-    /// Adds writes at several servers, of which two may lead.
+    /// Adds writes at several servers, because two of them may be acting as primary.
     fn write_within(&mut self, from: u64, until: u64) {
         for turn in 0..4 {
             let node = if turn == 0 { self.of.first } else { self.any_server() };
@@ -190,7 +192,8 @@ impl Play<'_> {
         }
     }
 
-    /// The time of the next blow after one with this window. A long gap has writes.
+    /// Picks the start of the fault that follows the one from `from` to `until`. If the gap is long, also adds
+    /// writes during it.
     fn pass(&mut self, from: u64, until: Option<u64>) -> u64 {
         let next = match (self.draft.chance.below(6), until) {
             (0 | 1, _) => return from + self.draft.quarters(0, 12),
@@ -201,7 +204,7 @@ impl Play<'_> {
         next
     }
 
-    /// Adds a fault at or around a node. Returns its end, if it has one.
+    /// Adds a random fault that affects `node` or its links. Returns the fault's end, or `None` if it is permanent.
     fn strike(&mut self, node: NodeId, from: u64) -> Option<u64> {
         let until = match self.draft.chance.below(8) {
             0 => None,
@@ -240,7 +243,7 @@ impl Play<'_> {
         until
     }
 
-    /// Lets an operator promote a server, and perhaps point the others to it.
+    /// Manually promotes a random server, and may make some other nodes follow it.
     fn promote(&mut self, at: u64) {
         let (node, spec) = (self.any_server(), self.draft.scenario.spec());
         if let Some(timer) = spec.timer(PROMOTE) {
@@ -253,7 +256,7 @@ impl Play<'_> {
         }
     }
 
-    /// Runs the schedule, and adds blows just where something notable happens, such as a promotion.
+    /// Runs the schedule, and adds faults close to notable events such as a promotion.
     fn aim(&mut self) {
         let moments = aims::survey(&self.draft.scenario);
         for _ in 0..1 + self.draft.chance.below(2) {

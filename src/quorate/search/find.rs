@@ -6,8 +6,8 @@ use crate::model::{Lang, RuleWord, Violation};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Progress, Record};
 
-/// The part of all schedules that a search tries: those whose number has the remainder `index` when divided
-/// by `of`. Different shards are disjoint, and all `of` of them together cover every schedule.
+/// The subset of schedules that a search tries: those whose number modulo `count` is `index`. The `count` shards
+/// are disjoint and together cover every schedule.
 ///
 /// ```
 /// use quorate::search::Shard;
@@ -22,20 +22,20 @@ pub struct Shard {
 }
 
 impl Shard {
-    /// All schedules.
+    /// The shard that contains every fault schedule, for a search that is not split.
     pub const WHOLE: Self = Self { index: 0, of: 1 };
 
-    /// The most shards. Up to this number, schedule numbers cannot overflow into each other.
+    /// The maximum number of shards. Up to this limit, overflow cannot make schedule numbers collide.
     pub const MOST: u64 = 1 << 32;
 
-    /// The shard with this index, counted from 0, among `of`; `None` if the index is too large or there are
-    /// more than [`Self::MOST`].
+    /// Returns shard `index` (zero-based) of `count`, or `None` if `index` is out of range or `count` exceeds
+    /// [`Self::MOST`].
     #[must_use]
     pub const fn new(index: u64, of: u64) -> Option<Self> {
         if index < of && of <= Self::MOST { Some(Self { index, of }) } else { None }
     }
 
-    /// The number of the schedule at a position in this shard.
+    /// Returns the number of the schedule at `position` in this shard.
     #[must_use]
     pub const fn schedule(self, place: u64) -> u64 {
         self.index.wrapping_add(place.wrapping_mul(self.of))
@@ -45,17 +45,17 @@ impl Shard {
 /// The target and the limits of a search.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// The seed of all schedules.
+    /// The seed from which the schedules are generated.
     pub seed: u64,
-    /// The part of the schedules that is tried.
+    /// The subset of schedules to try.
     pub shard: Shard,
-    /// The most schedules of the shard that are tried; `None`: no limit.
+    /// The maximum number of schedules to try, or `None` for no limit.
     pub schedules: Option<u64>,
-    /// The property whose violation ends the search; `None`: any.
+    /// The property whose violation ends the search, or `None` for any property.
     pub property: Option<&'static str>,
-    /// Whether to ignore violations of properties that the protocol does not promise under the schedule's
-    /// conditions. Such a violation still counts if a flaw is to blame: then the same schedule without flaws
-    /// keeps the property.
+    /// Whether to ignore violations of properties that the protocol does not guarantee under the schedule's
+    /// conditions. Such a violation still counts if a flaw causes it, that is, if the property holds when the
+    /// schedule runs without flaws.
     pub promised_only: bool,
 }
 
@@ -68,7 +68,7 @@ impl Default for Options {
 /// The state of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Search {
-    /// There is more to try.
+    /// There are more schedules to try.
     Running,
     /// A violation was found: see [`Finder::found`].
     Found,
@@ -84,19 +84,20 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// The number of rules.
+    /// Returns the total number of protocol rules that coverage is measured against.
     #[must_use]
     pub fn rules(&self) -> usize {
         self.words.len()
     }
 
-    /// The number of rules that have fired.
+    /// Returns the number of protocol rules that have fired in at least one fault schedule.
     #[must_use]
     pub fn fired(&self) -> usize {
         self.fired.iter().filter(|fired| **fired).count()
     }
 
-    /// The rules that have not fired. A rule that belongs to a disabled flaw or setting never does.
+    /// Returns the protocol rules that no fault schedule has triggered. These include all rules of disabled flaws
+    /// and settings.
     pub fn never(&self) -> impl Iterator<Item = &'static RuleWord> + '_ {
         self.words.iter().zip(&self.fired).filter(|(_, fired)| !**fired).map(|(word, _)| word)
     }
@@ -107,27 +108,27 @@ impl Coverage {
 pub struct Found {
     /// The number of the schedule.
     pub schedule: u64,
-    /// The schedule as it was drawn.
+    /// The generated scenario, before any shrinking.
     pub scenario: Scenario,
-    /// The violation of the wanted property, or the first one.
+    /// The violation of the requested property, or the first violation if no property was requested.
     pub violation: Violation,
 }
 
 impl Found {
-    /// The same schedule with a title, a text and a claim that describe the violation.
+    /// Returns a copy whose scenario has a title, a description and a claim about the violation.
     #[must_use]
     pub fn retold(&self) -> Self {
         Self { scenario: told(&self.scenario, &self.violation, self.schedule), ..self.clone() }
     }
 
-    /// A sentence that says which property broke, and why.
+    /// Returns a sentence that explains which property was violated and why.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         self.violation.witness.sentence(lang)
     }
 }
 
-/// A search in progress.
+/// An incremental search for a schedule that violates a property.
 ///
 /// ```
 /// use quorate::{scenario, search::{Finder, Options, Search}};
@@ -143,15 +144,15 @@ pub struct Finder {
     options: Options,
     /// The number of schedules that were run to their end.
     tried: u64,
-    /// The number of these without a violation in which some property could not be decided.
+    /// The number of schedules that had no violation but an inconclusive check.
     undecided: u64,
-    /// The checks that do not apply to some schedule.
+    /// The checks that were skipped because they did not apply to a schedule.
     unchecked: Vec<crate::model::Undecided>,
     cut_short: u64,
     coverage: Coverage,
     /// The schedule that is being run.
     run: Option<Run>,
-    /// All properties that have broken so far, in the order of their first violation.
+    /// All properties violated so far, in the order of their first violation.
     others: Vec<&'static str>,
     found: Option<Found>,
 }
@@ -159,11 +160,11 @@ pub struct Finder {
 struct Run {
     scenario: Scenario,
     cluster: Box<dyn Cluster>,
-    /// The number of records that were examined.
+    /// The number of trace records already counted towards rule coverage.
     seen: usize,
     is_cut_short: bool,
-    /// A violation of a property that was not promised. `cluster` then runs the same schedule without flaws,
-    /// to see whether a flaw is to blame.
+    /// A violation of a property that is not guaranteed. While this is set, `cluster` reruns the schedule without
+    /// flaws to determine whether a flaw caused the violation.
     suspect: Option<Violation>,
 }
 
@@ -174,13 +175,13 @@ pub(super) fn without_flaws(scenario: &Scenario) -> Scenario {
     sound
 }
 
-/// The work that is done between two checks for violations.
+/// The amount of simulation work between two checks for violations.
 const SLICE: u32 = 256;
-/// The work that it takes to draw and set up a schedule, roughly.
+/// The approximate work needed to generate and set up a schedule.
 const SETUP: u32 = 64;
 
 impl Finder {
-    /// Begins a search around a scenario.
+    /// Starts a search over schedules derived from `scenario`.
     #[must_use]
     pub fn new(scenario: &Scenario, options: Options) -> Self {
         let words = scenario.spec().rules;
@@ -198,7 +199,8 @@ impl Finder {
         }
     }
 
-    /// Continues for about this much work, in the unit of [`Cluster::advance`]: a few thousand take some ms.
+    /// Continues the search for about `work` units, as defined by [`Cluster::advance`]. A few thousand units take a
+    /// few milliseconds.
     pub fn advance(&mut self, work: u32) -> Search {
         let mut left = work;
         while self.found.is_none() {
@@ -228,7 +230,7 @@ impl Finder {
         Search::Found
     }
 
-    /// Computes a slice of the present run.
+    /// Advances the current fault schedule's simulation by `WORK_PER_SLICE`, and checks for violations.
     fn go_on(&mut self) {
         let Some(run) = &mut self.run else { return };
         let progress = run.cluster.advance(SLICE);
@@ -273,7 +275,7 @@ impl Finder {
         self.end(violation);
     }
 
-    /// Ends the present schedule, with its violation if it is the one that was looked for.
+    /// Finishes the current schedule. `violation` is set if the schedule is a counterexample that ends the search.
     fn end(&mut self, violation: Option<Violation>) {
         let Some(run) = self.run.take() else { return };
         let schedule = self.options.shard.schedule(self.tried);
@@ -295,30 +297,30 @@ impl Finder {
         self.tried
     }
 
-    /// The number of these without a violation in which a check gave up.
+    /// Returns the number of schedules that had no violation but were inconclusive.
     #[must_use]
     pub const fn undecided(&self) -> u64 {
         self.undecided
     }
 
-    /// The checks that were left out in some schedule.
+    /// Returns the checks that were skipped in at least one schedule.
     pub(crate) fn unchecked(&self) -> &[crate::model::Undecided] {
         &self.unchecked
     }
 
-    /// The number of undecided schedules that reached the limit of events before their end.
+    /// Returns the number of schedules that were inconclusive because they reached the event limit.
     #[must_use]
     pub const fn cut_short(&self) -> u64 {
         self.cut_short
     }
 
-    /// The rules that have fired so far.
+    /// Returns which protocol rules have fired in the search so far.
     #[must_use]
     pub const fn coverage(&self) -> &Coverage {
         &self.coverage
     }
 
-    /// The names of all properties that have broken, in the order of their first violation.
+    /// Returns the IDs of all violated properties, in the order of their first violation.
     #[must_use]
     pub fn broken(&self) -> &[&'static str] {
         &self.others

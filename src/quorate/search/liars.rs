@@ -1,8 +1,8 @@
-//! Schedules for liars: each liar and its twin stand on different sides of a partition, for good or for a round, and
-//! some of their messages and answers are changed.
+//! Schedules with Byzantine nodes. They use two techniques: placing each Byzantine node and its twin on opposite
+//! sides of a partition, permanently or for one round, and altering some of their messages and replies.
 //!
-//! The first is from Bano et al., *Twins: BFT Systems Made Robust* (2020), and the second from Winter et al.,
-//! *Randomized Testing of Byzantine Fault Tolerant Algorithms* (2023).
+//! The first technique is from Bano et al., *Twins: BFT Systems Made Robust* (2020), and the second from Winter et
+//! al., *Randomized Testing of Byzantine Fault Tolerant Algorithms* (2023).
 
 use super::draft::{Draft, LENGTH_MAX};
 use super::sight::{Sent, Sight};
@@ -10,12 +10,12 @@ use crate::model::{Forgery, Key, Lie, NodeId, NodeSet, Op, Span};
 use crate::scenario::LIES_MAX;
 use crate::sim::{ClientPlan, FaultType};
 
-/// The number of these schedules for each one whose sides follow from the weights.
+/// One in this many schedules uses a permanent partition that is computed from the weights.
 const SPLIT_EVERY: u64 = 16;
-/// The most rounds of a schedule. Known attacks take fewer.
+/// The maximum number of successive network partitions in a Byzantine fault schedule. Known attacks need fewer.
 const ROUNDS_MAX: u64 = 12;
 
-/// Draws the schedule with this number.
+/// Generates the schedule with the given number.
 pub(super) fn play(draft: &mut Draft, number: u64) {
     let liars: NodeSet = draft.scenario.twins.iter().copied().collect();
     let is_split = number.is_multiple_of(SPLIT_EVERY) && draft.scenario.quorums.is_none();
@@ -50,13 +50,14 @@ pub(super) fn play(draft: &mut Draft, number: u64) {
         mislead_clients(draft);
     }
     if draft.one_in(8) && !liars.is_empty() {
-        // The liars fall silent for good, and the others must go on without them.
+        // Isolate the Byzantine nodes permanently, so that the others must continue without them.
         let (groups, from) = (vec![draft.rule.liars()], draft.quarters(0, 160));
         draft.fault(FaultType::Partition { groups }, from, u64::MAX);
     }
 }
 
-/// Parts two sides for good that are both quorums with the liars, and gives each a client.
+/// Permanently partitions the cluster into two sides, each of which forms a quorum with the Byzantine nodes and has
+/// its own client.
 fn split(draft: &mut Draft, [mut one, mut other]: [NodeSet; 2], is_varied: bool) {
     let scenario = &mut draft.scenario;
     scenario.set_faults(Vec::new());
@@ -83,13 +84,13 @@ fn split(draft: &mut Draft, [mut one, mut other]: [NodeSet; 2], is_varied: bool)
     draft.fault(FaultType::Partition { groups: vec![one, other] }, 0, u64::MAX);
 }
 
-/// Draws new sides for each of a few rounds, which begin when a message is sent.
+/// Adds a few rounds, each with a new random partition. The first round starts when a message is sent.
 fn rounds(draft: &mut Draft) {
     let sight = Sight::of(&draft.scenario);
     let early = &sight.sent[..sight.sent.len().min(if draft.one_in(2) { 60 } else { 2_000 })];
     let mut now = draft.pick(early).map_or(0, |sent| sent.at.0);
     for _ in 0..1 + draft.chance.below(ROUNDS_MAX) {
-        // A round lasts for a message or two, or until some time-outs have run out.
+        // A round lasts either one or two message delays, or long enough for some timeouts to expire.
         let end = now + if draft.one_in(2) { draft.quarters(3, 8) } else { draft.quarters(20, 160) };
         let (side, everyone) = (any_side(draft), draft.everyone());
         let (rest, alone) = (everyone.minus(side), NodeSet::only(draft.any_node()));
@@ -107,7 +108,7 @@ fn rounds(draft: &mut Draft) {
     }
 }
 
-/// About half of the nodes, usually with one instance of each liar.
+/// Picks about half of the nodes, usually including exactly one instance of each Byzantine node.
 fn any_side(draft: &mut Draft) -> NodeSet {
     let mut side: NodeSet = NodeId::all(draft.nodes()).filter(|_| draft.one_in(2)).collect();
     for (node, twin) in draft.rule.clone().twins() {
@@ -118,7 +119,7 @@ fn any_side(draft: &mut Draft) -> NodeSet {
     side
 }
 
-/// For a while, one liar changes all that it sends to some nodes in the same way.
+/// Makes one Byzantine node alter all its messages to some nodes in the same way, for a short period.
 fn change_messages(draft: &mut Draft) {
     let (sight, spec) = (Sight::of(&draft.scenario), draft.scenario.spec());
     let lie = |sent: &Sent, how| {
@@ -143,7 +144,7 @@ fn change_messages(draft: &mut Draft) {
     lies.truncate(LIES_MAX);
 }
 
-/// A liar answers reads falsely, and it is asked a few.
+/// Makes a Byzantine node return false read results, and sends it a few reads.
 fn mislead_clients(draft: &mut Draft) {
     let liars: Vec<NodeId> = draft.rule.liars().iter().collect();
     let Some(from) = draft.pick(&liars).filter(|_| draft.scenario.lies.len() < LIES_MAX) else { return };

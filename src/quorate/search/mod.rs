@@ -1,19 +1,18 @@
-//! Searches for failures, simplifies them, and exports them as tests.
+//! Searches for counterexamples, shrinks them and exports them as tests.
 //!
-//! Problem: a flaw only shows under a certain order of deliveries, crashes and timeouts, and a run with such
-//! an order is usually too long to read. Idea: all schedules *around* a scenario are numbered, so that a
-//! number fully determines a schedule ([`Schedules`]). They are run one after the other, on any number of
-//! machines ([`Finder`]). From a schedule that violates a property, everything unnecessary is removed
-//! ([`Shrinker`]). The result is an ordinary scenario, and can be written as a test ([`as_test`]).
+//! A flaw only shows under a particular order of deliveries, crashes and timeouts, and a run with that order is
+//! usually too long to read. This module derives numbered fault schedules from a scenario, so that a number fully
+//! determines a schedule ([`Schedules`]). It runs them one by one, on any number of machines ([`Finder`]). When a
+//! schedule violates a property, everything unnecessary is removed from it ([`Shrinker`]). The result is an
+//! ordinary scenario, which can be exported as a test ([`as_test`]).
 //!
-//! There are three families of schedules. Storms (`rounds`, `turns`, `aims`, `extras`) let nodes take turns
-//! at being connected to just enough of the others. Themes (`themes`) make something unusual happen, test the
-//! cluster at that moment, and then delay, duplicate or lose one more thing. Sweeps (`sweeps`) are not
-//! random: they go through all changes of a run one by one. Each message arrives late, and twice, at each
-//! later turning point; each node restarts between a write and the messages that it sends next, and stops at
-//! each turning point. Where nodes lie, some schedules (`liars`) put them and their twins on different sides, and
-//! change their messages. The test of a script can afford few runs, and has schedules of its own (`brief`). So do
-//! the systems that promote a replica after long time-outs (`failovers`).
+//! There are three families of schedules. In random schedules (`rounds`, `turns`, `targeted_faults`, `extras`),
+//! nodes take turns being connected to just enough of the others. Themed schedules (`themes`) cause an unusual
+//! event, probe the cluster at that moment, and then delay, duplicate or drop another message. Sweeps (`sweeps`)
+//! systematically try single changes to a run: each message arrives late or twice at each later turning point, and
+//! each node restarts between a disk write and its next messages, or stops at a turning point. There are also
+//! special schedules for Byzantine nodes and their twins (`byzantine`), for scripts, whose tests can afford only a
+//! few runs (`short_schedules`), and for systems that promote a replica after long timeouts (`failovers`).
 
 crate::model::translations!(crate::search);
 

@@ -1,18 +1,19 @@
 //! Rounds: short periods in which only some nodes are connected and one of them acts.
 //!
-//! Mistakes in consensus protocols show when the same few nodes take turns, each connected to just enough of
-//! the others, or to one too few. So a schedule has a small *cast*: some acting nodes, and some groups, most
-//! of them close to a quorum. Every round picks from it.
+//! Consensus bugs tend to appear when the same few nodes take turns, each connected to exactly a quorum or to one
+//! node fewer. A schedule therefore chooses a few acting nodes and a few groups, most of them close to a quorum,
+//! and every round picks from these.
 
 use super::draft::Draft;
 use crate::model::{NodeId, NodeSet};
 use crate::quorum::Phase;
 use crate::sim::{Delay, FaultType};
 
-/// The most rounds of a schedule.
+/// The maximum number of rounds in a schedule.
 const ROUNDS_MAX: u64 = 60;
 
-/// A minimal quorum of a phase that contains `first`, and the same group without the last node added.
+/// Adds random nodes to `first` until they form a quorum for `phase`. Returns that quorum, and the same group
+/// without the last node added.
 pub(super) fn quorum(draft: &mut Draft, first: NodeId, phase: Phase) -> (NodeSet, NodeSet) {
     let rule = draft.rule.clone();
     let mut rest: Vec<NodeId> = draft.everyone().iter().filter(|node| *node != first).collect();
@@ -25,7 +26,7 @@ pub(super) fn quorum(draft: &mut Draft, first: NodeId, phase: Phase) -> (NodeSet
     (group, before)
 }
 
-/// A group close to a quorum of some phase: just a quorum, one node too few, or the remaining nodes.
+/// Picks a group that is usually a bare quorum, one node short of a quorum, or the complement of either.
 pub(super) fn edge(draft: &mut Draft, first: NodeId) -> NodeSet {
     let everyone = draft.everyone();
     let phase = draft.chance.below(draft.rule.phases() as u64) as usize;
@@ -42,7 +43,8 @@ pub(super) fn edge(draft: &mut Draft, first: NodeId) -> NodeSet {
     }
 }
 
-/// Fills a part of the run with rounds.
+/// Adds a series of rounds to the fault schedule. In each round, only some nodes are connected, and one node may
+/// time out or receive a write.
 pub(super) fn play(draft: &mut Draft) {
     let everyone = draft.everyone();
     let few = 2 + draft.chance.below(2);
@@ -91,7 +93,7 @@ pub(super) fn play(draft: &mut Draft) {
     }
 }
 
-/// Disturbs the connections between nodes for the length of a round.
+/// May add a random network fault or pause that lasts for one round.
 fn weather(draft: &mut Draft, actor: NodeId, group: NodeSet, from: u64, until: u64) {
     let everyone = draft.everyone();
     let (alone, others) = (NodeSet::only(actor), everyone.minus(group));

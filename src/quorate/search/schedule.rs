@@ -1,8 +1,8 @@
-//! The numbered schedules around a scenario.
+//! Generates the numbered fault schedules for a scenario.
 //!
-//! The initial weights and thresholds, the liars, the settings and the flaws are the user's and stay unchanged.
-//! Everything else varies: the seed, faults, links (a FIFO link stays one), disks, the pace and requests of
-//! clients, timeouts and interventions. Nothing here depends on which flaws the cluster has.
+//! The initial weights and thresholds, Byzantine nodes, settings and flaws stay as the user chose them. Everything
+//! else varies: the seed, faults, links (although FIFO links stay FIFO), disks, client rates and requests, timeouts
+//! and manual actions. Nothing here depends on which flaws are enabled.
 
 use super::aims::{self, Moment};
 use super::draft::{Draft, LENGTH_MAX};
@@ -19,32 +19,34 @@ use crate::sim::{Delay, FaultType, Force, Stream};
 use std::cell::{OnceCell, RefCell, RefMut};
 use std::cmp::Reverse;
 
-/// The first schedules are storms of various kinds, as most mistakes show in them. After this number, storms
-/// and themes alternate. The schedules of sweeps are spread among all of them: see [`SWEEP_EVERY`].
+/// The search starts with this many random schedules, because they expose most bugs. After that, random and themed
+/// schedules alternate. Sweep schedules are interleaved throughout (see [`SWEEP_ONE_IN`]).
 const STORMS: u64 = 640;
-/// The number of consecutive variations of a theme, followed by as many storms. [`STORMS`] is a multiple of
-/// it.
+/// The number of consecutive schedules that vary one theme (a schedule that causes a rare event). As many random
+/// schedules follow them. It divides [`INITIAL_RANDOM_SCHEDULES`].
 const VARIATIONS: u64 = 8;
-/// The number of runs that show what usually happens.
+/// The number of runs used to estimate how common each kind of event is.
 const USUAL: u64 = 12;
 
-/// The number of schedules for each one that belongs to a sweep, except among the first ones.
+/// One in this many schedules comes from a sweep (a systematic enumeration of a run's mutations), except at the
+/// very start of the search.
 const SWEEP_EVERY: u64 = 8;
-/// The number of sweep schedules for each one that changes the scenario itself; the others change a storm.
+/// One in this many sweep schedules mutates the base scenario. The others mutate a random schedule.
 const OPEN_EVERY: u64 = 4;
-/// The number of consecutive changes to the same storm.
+/// The number of mutations that are tried on one random schedule before moving to the next.
 const CHANGES: u64 = 64;
-/// The number of storms from which the one to change is chosen. Fewer are examined once this many messages
-/// were seen.
+/// The number of random schedules from which one is chosen for systematic mutation. Fewer are examined if their
+/// runs exceed `EXAMINED_MESSAGES_MAX`.
 const LOOKED_AT: u64 = 8;
 const SEEN_MAX: usize = 50_000;
 
-/// The number of schedules for each one with additions: see `extras`.
+/// One in this many random schedules gets additional events from `extras`.
 const EXTRAS_EVERY: u64 = 4;
-/// The number of schedules for each one that is made for liars, if there are any or the protocol tolerates them.
+/// One in this many schedules targets Byzantine behaviour, if the scenario has Byzantine nodes or the protocol
+/// tolerates them.
 const LIARS_EVERY: u64 = 3;
 
-/// All schedules around a scenario. Each is a pure function of the scenario, a seed and a number.
+/// Generates fault schedules from a scenario. Each schedule is a pure function of the scenario, a seed and a number.
 ///
 /// ```
 /// use quorate::{scenario, search::Schedules};
@@ -62,27 +64,28 @@ pub struct Schedules {
     moments: Vec<Moment>,
     /// Whether clients can ask for a change of weights.
     reconfigures: bool,
-    /// The code of the timer after which a node starts an election or the like, if there is one.
+    /// The code of the timer that makes a node start an election or its equivalent, if there is one.
     stands: Option<u8>,
-    /// Whether a node comes to lead after the start.
+    /// Whether any node becomes leader after the start of the run.
     elects: bool,
     /// Whether to add disk stalls. A scenario opts in by containing one, so older searches still repeat.
     stalls_disks: bool,
-    /// The schedules that replace all others, if the protocol promotes replicas.
+    /// For a failover system, the generator that is used instead of all other kinds of schedule.
     failovers: Option<Failovers>,
     habits: OnceCell<Habits>,
-    /// The latest theme with its number, kept because the next schedule is usually a variation of it.
+    /// The most recent theme (a schedule that causes a rare event). It is cached because the next schedule is
+    /// usually a variation of it.
     theme: Last<Theme>,
-    /// The sweep of the scenario itself.
+    /// The systematic enumeration of the original scenario's mutations, built on first use.
     open: OnceCell<Sweep>,
-    /// The latest sweep of a storm, with its number.
+    /// The enumeration of mutations for the most recently mutated random schedule.
     odd: Last<Sweep>,
 }
 
-/// The latest item that was made, with its number.
+/// Caches the most recently built item and its number.
 type Last<T> = RefCell<Option<(u64, T)>>;
 
-/// Returns the item with this number, and makes it unless it is the latest one.
+/// Returns the cached item if it has this number. Otherwise, calls `make` and caches the result.
 fn remembered<T>(last: &Last<T>, number: u64, make: impl FnOnce() -> T) -> RefMut<'_, T> {
     RefMut::map(last.borrow_mut(), |last| {
         let known = last.take().filter(|(known, _)| *known == number);
@@ -104,10 +107,10 @@ fn add_disk_stalls(draft: &mut Draft) {
 }
 
 impl Schedules {
-    /// The schedules around a scenario. It is run once to find out when and where something happens.
+    /// Creates the generator. It simulates the scenario to learn when and where notable events happen.
     #[must_use]
     pub fn new(scenario: &Scenario, seed: u64) -> Self {
-        // Its title, claims and story do not describe the schedules around it.
+        // The title, claims and story do not apply to the derived schedules.
         let mut base = scenario.unsaid();
         base.duration = Span(base.duration.0.min(LENGTH_MAX));
         let unit = typical(&base.network.delay);
@@ -144,7 +147,8 @@ impl Schedules {
         Draft::new(self.base.clone(), self.rule.clone(), chance, self.unit, self.stands)
     }
 
-    /// The draft for a theme, or for a run that shows what usually happens.
+    /// Returns a schedule builder whose run has a random duration. `index` and `stream` select its random number
+    /// stream.
     fn begun(&self, place: u64, stream: u32) -> Draft {
         let mut draft = self.draft(Stream::of(self.chance(place), Force::Search, stream, 0));
         draft.vary_length();
@@ -161,8 +165,7 @@ impl Schedules {
 
     fn theme(&self, place: u64) -> Theme {
         let mut draft = self.begun(place, 6);
-        // If a protocol promises something only under assumptions, these are usually kept, so that the
-        // promise is tested.
+        // If a guarantee depends on assumptions, usually enforce them, so that the schedule tests the guarantee.
         let promises = self.base.entry.unpromised.iter().map(|known| known.assumes);
         let promises: Vec<_> = promises.filter(|assumes| !assumes.is_empty()).collect();
         if let Some(granted) = draft.pick(&promises).filter(|_| !draft.one_in(4)) {
@@ -171,13 +174,14 @@ impl Schedules {
         Theme::draw(draft, self.habits())
     }
 
-    /// A variation of a theme; number 0 is the theme itself.
+    /// Returns a variation of the `index`-th theme, a schedule that causes a rare event. Variation 0 is the theme
+    /// itself.
     fn variation(&self, place: u64, variation: u64) -> Scenario {
         let theme = remembered(&self.theme, place, || self.theme(place));
         theme.vary(variation, Stream::of(self.chance(place), Force::Search, 7, variation as u32)).finish()
     }
 
-    /// The sweep of the scenario itself.
+    /// Returns the systematic enumeration of the original scenario's mutations.
     pub(super) fn open(&self) -> &Sweep {
         self.open.get_or_init(|| self.sweep(self.base.clone(), &Sight::of(&self.base)))
     }
@@ -187,10 +191,10 @@ impl Schedules {
         Sweep::new(Draft::new(scenario, self.rule.clone(), chance, self.unit, self.stands), sight, self.seed)
     }
 
-    /// The sweep of the most unusual of several storms: the one with the rarest event, then the one with the
-    /// most kinds of events.
+    /// Returns a sweep of the most unusual of several random schedules. That is the schedule with the rarest event
+    /// or, in a tie, with the most kinds of event.
     fn oddest(&self, place: u64) -> Sweep {
-        // Expensive clusters are examined less often.
+        // Examine fewer schedules if the runs are expensive.
         let mut left = SEEN_MAX;
         let seen = (0..LOOKED_AT).map_while(|number| {
             let storm = (left > 0).then(|| self.storm(place * LOOKED_AT + number))?;
@@ -205,7 +209,6 @@ impl Schedules {
         odd.map_or_else(|| self.open().clone(), |(sight, storm)| self.sweep(storm, &sight))
     }
 
-    /// The schedule of a sweep with this number.
     fn swept(&self, number: u64) -> Scenario {
         if number.is_multiple_of(OPEN_EVERY) {
             return self.open().nth(number / OPEN_EVERY).finish();
@@ -215,12 +218,12 @@ impl Schedules {
         remembered(&self.odd, place, || self.oddest(place)).nth(number % CHANGES).finish()
     }
 
-    /// The random seed for a number. The factor is odd, so different numbers have different seeds.
+    /// Derives a seed from a schedule number. The multiplier is odd, so different numbers give different seeds.
     const fn chance(&self, number: u64) -> u64 {
         self.seed ^ number.wrapping_add(1).wrapping_mul(0x9e37_79b9_7f4a_7c15)
     }
 
-    /// The schedule with this number.
+    /// Generates the schedule with the given number.
     #[must_use]
     pub fn nth(&self, number: u64) -> Scenario {
         let mut schedule = self.nth_without_new_stalls(number);
@@ -254,7 +257,7 @@ impl Schedules {
         self.storm(if number < STORMS { number } else { STORMS + block / 2 * VARIATIONS + place })
     }
 
-    /// The brief schedule with this number. These are numbered apart from the others.
+    /// Generates the short schedule with the given number. Short schedules have their own numbering.
     pub(crate) fn brief(&self, number: u64) -> Scenario {
         let mut draft = self.draft(Stream::of(self.chance(number), Force::Search, 11, 0));
         brief::play(
@@ -266,7 +269,6 @@ impl Schedules {
         draft.finish()
     }
 
-    /// The storm with this number.
     fn storm(&self, number: u64) -> Scenario {
         let seed = self.chance(number);
         let mut draft = self.draft(Stream::of(seed, Force::Search, 0, 0));
@@ -286,7 +288,7 @@ impl Schedules {
                 if !draft.one_in(6) { turns::contend(&mut draft) } else { turns::play(&mut draft) }
             }
             7..9 => {
-                // The moments of the first run stay valid as long as nothing else is changed.
+                // The events of the trial run remain valid targets as long as nothing else changes.
                 if draft.one_in(3) {
                     draft.reseed();
                 }
@@ -301,8 +303,8 @@ impl Schedules {
         }
         let mut scenario = draft.finish();
         if number % EXTRAS_EVERY == EXTRAS_EVERY - 1 {
-            // New weights could make the quorums that they decide miss those of a written rule.
-            // Nor does a search change what a liar weighs.
+            // Do not change the weights if there is an explicit quorum system, because the new quorums might not
+            // overlap with it. The search also never changes a Byzantine node's weight.
             let is_free = scenario.quorums.is_none() && scenario.twins.is_empty();
             let changes = self.reconfigures && scenario.changes.is_empty() && is_free;
             let asked = scenario.entry.model == Some(Model::Kv);
@@ -316,15 +318,15 @@ impl Schedules {
     }
 }
 
-/// The number among the sweep schedules, if a schedule belongs to them. There is one in each block of
-/// [`SWEEP_EVERY`], at a varying position, so that every shard gets its share.
+/// Returns a schedule's index among the sweep schedules, or `None` if it is not one. Each block of [`SWEEP_ONE_IN`]
+/// schedules has one, at a varying position so that every shard gets its share.
 const fn swept(number: u64) -> Option<u64> {
     let (place, own) = (number / SWEEP_EVERY, number % SWEEP_EVERY);
     let drawn = place.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32;
     if place >= 2 && drawn % SWEEP_EVERY == own { Some(place - 2) } else { None }
 }
 
-/// The median of a delay in µs, which is the time unit of the schedules.
+/// Estimates the median delay in µs, which the schedules use as their time unit.
 fn typical(law: &Delay) -> u64 {
     let mut draws: Vec<u64> = (0..31).map(|i| law.draw(&mut Stream::of(0, Force::Search, 1, i)).0).collect();
     draws.sort_unstable();

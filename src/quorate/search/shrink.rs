@@ -1,8 +1,8 @@
-//! Simplifies a schedule that violates a property until it can be read.
+//! Shrinks a counterexample until it is short enough to read.
 //!
-//! Idea: delta debugging on the scenario. A *step* proposes something simpler (see `simpler.rs`). If the same
-//! property still breaks, with no more notable events before it, the proposal replaces the scenario. When no
-//! step has a proposal left, everything that remains is necessary. Settings and flaws are never changed.
+//! This is delta debugging on the scenario. Each strategy in `shrink_candidates.rs` proposes simpler candidates. A
+//! candidate replaces the scenario if it violates the same property after no more notable events. When no strategy
+//! has a candidate left, everything that remains is necessary. Settings and flaws are never changed.
 
 use super::find::{Found, without_flaws};
 use super::simpler::{self, Cursor};
@@ -11,27 +11,28 @@ use crate::quorum::meeting;
 use crate::scenario::{Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, words};
 use crate::sim::{Cluster, Detail, Intervention, Progress};
 
-/// The most proposals that are tried.
+/// The maximum number of candidates to try.
 const TRIES_MAX: u32 = 6_000;
-/// The work that is done between two checks for violations.
+/// The amount of simulation work between two checks for violations.
 const SLICE: u32 = 256;
-/// The work after which a run without a violation is given up.
+/// A candidate's run is abandoned after this much work without a violation.
 const WORK_MAX: u32 = 400_000;
 
-/// A simplified failure.
+/// A minimised counterexample.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shrunk {
     /// The scenario, with a title, a text and a claim that describe the violation.
     pub scenario: Scenario,
-    /// The violation in it.
+    /// The violation that the scenario produces.
     pub violation: Violation,
-    /// The number of notable events up to the violation: see [`interesting`].
+    /// The number of notable events up to the violation. See [`count_notable_events`].
     pub interesting: u32,
-    /// The number of proposals that were tried.
+    /// The number of candidates that were tried.
     pub tries: u32,
 }
 
-/// The number of notable events up to and including this one: those at which *next* stops.
+/// Counts the notable events up to and including `event`. These are the events at which the playground's *next*
+/// button stops.
 #[must_use]
 pub fn interesting(run: &dyn Cluster, event: u32) -> u32 {
     let (trace, spec) = (run.trace(), run.spec());
@@ -40,7 +41,7 @@ pub fn interesting(run: &dyn Cluster, event: u32) -> u32 {
     (1..=event.min(trace.events())).filter(notable).count() as u32
 }
 
-/// A simplification in progress.
+/// Minimises a counterexample incrementally.
 ///
 /// ```
 /// use quorate::{scenario, search::{Finder, Options, Search, Shrinker}};
@@ -60,13 +61,13 @@ pub struct Shrinker {
     /// The number of notable events in `best`.
     cost: u32,
     schedule: u64,
-    /// For each pair of phases, whether their quorums meet in the found scenario. Proposals must keep this.
+    /// Whether the quorums of each pair of phases overlap in the original counterexample. Candidates must preserve
+    /// this.
     meets: Vec<bool>,
-    /// Whether the protocol promises the violated property. Proposals must then keep the conditions of the
-    /// promise.
+    /// Whether the protocol guarantees the violated property. If so, candidates must satisfy the guarantee's
+    /// preconditions.
     promised: bool,
-    /// Whether the property is not promised and only breaks because of a flaw. Proposals must then keep that
-    /// as well.
+    /// Whether the property is not guaranteed but is violated only because of a flaw. Candidates must preserve this.
     blames: bool,
     cursor: Cursor,
     tries: u32,
@@ -78,17 +79,18 @@ struct Attempt {
     scenario: Scenario,
     run: Box<dyn Cluster>,
     work: u32,
-    /// The violation and the number of notable events. If set, `run` is the same scenario without flaws.
+    /// The candidate's violation and number of notable events. While this is set, `run` reruns the candidate
+    /// without flaws.
     broken: Option<(Violation, u32)>,
 }
 
-/// For each pair of phases whose quorums must meet: whether they do.
+/// Returns whether the quorums overlap, for each pair of phases that requires it.
 fn meets(scenario: &Scenario) -> Vec<bool> {
     let rule = scenario.rule();
     scenario.spec().must_meet.iter().map(|pair| meeting(&rule, pair.a, pair.b).meets).collect()
 }
 
-/// Removes everything after a time.
+/// Removes all events after `at` and shortens the run to match.
 pub(crate) fn end_at(scenario: &mut Scenario, at: Time) {
     // A little longer, so that the last event can be seen.
     let end = Span((at.0 / 10_000 + 2) * 10_000);
@@ -100,17 +102,17 @@ pub(crate) fn end_at(scenario: &mut Scenario, at: Time) {
         }
     });
     scenario.changes.retain(|change| change.at <= at);
-    // A message that is to be delivered or dropped later does not arrive before, so these act at once.
+    // Keep later `Deliver` and `Drop` actions, because they already stop the message from arriving earlier.
     let withholds =
         |hand: &Intervention| matches!(hand, Intervention::Deliver { .. } | Intervention::Drop { .. });
     scenario.interventions.retain(|hand| withholds(hand) || hand.at().is_none_or(|moment| moment <= at));
 }
 
 impl Shrinker {
-    /// Begins with a failure that a search has found.
+    /// Starts shrinking a counterexample found by a search.
     #[must_use]
     pub fn new(found: &Found) -> Self {
-        // Only one protocol is simplified; a second one beside it is dropped.
+        // If the scenario compares two protocols, drop the second.
         let mut best = found.scenario.alone();
         end_at(&mut best, found.violation.at);
         let promised = best.promises(found.violation.property.id);
@@ -129,7 +131,7 @@ impl Shrinker {
         }
     }
 
-    /// Continues for about this much work, in the unit of [`Cluster::advance`]. Returns whether it is done.
+    /// Continues for about `work` units, as defined by [`Cluster::advance`]. Returns whether shrinking has finished.
     pub fn advance(&mut self, work: u32) -> bool {
         let mut left = work;
         while !self.done && left > 0 {
@@ -149,13 +151,12 @@ impl Shrinker {
         self.done
     }
 
-    /// Starts the run of the next proposal.
     fn propose(&mut self) {
         if self.tries >= TRIES_MAX {
             self.done = true;
             return;
         }
-        // The first proposal is the found scenario itself.
+        // The first candidate is the original counterexample.
         let proposal = if self.cost == u32::MAX {
             if self.tries > 0 {
                 self.done = true;
@@ -176,23 +177,23 @@ impl Shrinker {
         self.attempt = Some(Attempt { run: proposal.run(), scenario: proposal, work: 0, broken: None });
     }
 
-    /// Whether a proposal keeps the conditions of the found failure, so that the property is no easier to
-    /// break.
+    /// Returns whether a candidate preserves the conditions of the original counterexample, so that the property is
+    /// no easier to violate.
     fn is_alike(&self, proposal: &Scenario) -> bool {
         meets(proposal) == self.meets
             && (proposal.objection().is_none() || self.best.objection().is_some())
             && (!self.promised || proposal.promises(self.violation.property.id))
     }
 
-    /// Evaluates a proposal after its run. It is accepted if it still shows the failure in as few notable
-    /// events, and if a flaw is still to blame where one was before.
+    /// Evaluates a candidate after its run. It is accepted if it reproduces the violation without more notable
+    /// events. If a flaw caused the original violation, a flaw must also cause this one.
     fn judge(&mut self, broken: Option<Violation>) {
         let Some(Attempt { mut scenario, run, broken: before, .. }) = self.attempt.take() else { return };
         if let Some((violation, cost)) = before {
             if broken.is_none() {
                 self.take(scenario, violation, cost);
             } else if self.cost == u32::MAX {
-                // Even the found scenario breaks the property without flaws, so none is to blame.
+                // The original counterexample also fails without flaws, so no flaw is the cause.
                 self.blames = false;
                 self.take(scenario, violation, cost);
             }
@@ -220,13 +221,13 @@ impl Shrinker {
         (self.best, self.violation, self.cost) = (scenario, violation, cost);
     }
 
-    /// The number of proposals that were tried.
+    /// Returns the number of candidates tried so far.
     #[must_use]
     pub const fn tries(&self) -> u32 {
         self.tries
     }
 
-    /// The simplest scenario so far; `None` if the given one does not violate the property.
+    /// Returns the simplest counterexample so far, or `None` if the violation has not been reproduced.
     #[must_use]
     pub fn shrunk(&self) -> Option<Shrunk> {
         let Self { violation, tries, cost, .. } = self;
@@ -239,7 +240,7 @@ impl Shrinker {
     }
 }
 
-/// The scenario of a failure, with a title, a text and a claim.
+/// Returns the scenario with a title, a description and a claim about the violation.
 pub(super) fn told(scenario: &Scenario, violation: &Violation, schedule: u64) -> Scenario {
     let word = violation.property;
     let short = |words: Words, most: usize| Words::each(|lang| words.get(lang).chars().take(most).collect());
@@ -254,7 +255,7 @@ pub(super) fn told(scenario: &Scenario, violation: &Violation, schedule: u64) ->
     Scenario { title, text, claims: vec![Claim::once(What::Violated(Some(word)))], ..scenario.unsaid() }
 }
 
-/// The number of requests that each client made up to a time. The last entry counts those made by hand.
+/// Counts each client's requests up to `until`. The last entry counts manual requests.
 pub(super) fn calls(run: &dyn Cluster, until: Time) -> Vec<u32> {
     let mut counts = vec![0; run.plan().clients.len() + 1];
     for record in run.trace().records().iter().take_while(|record| record.at() <= until) {

@@ -1,24 +1,26 @@
-//! Summarises a run for a search that will disturb it: the nodes' actions and their causes, messages, and leaders.
+//! Summarises the events, messages and leaders of a trial run, so that the search can choose where to inject faults.
 
 use crate::model::{Fact, Key, NodeId, Notice, Op, Time, Tone, Value};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Detail, Kind, MessageName, Progress, Record, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most slices of a run that are computed, as a scenario may be very expensive.
+/// The maximum number of simulator calls, of `WORK_PER_SLICE` each, in a trial run, because a scenario may be very
+/// expensive to simulate.
 const SLICES_MAX: u32 = 8;
 const SLICE: u32 = 5_000;
 
-/// A kind of event: the rule that fired, the node's role, and the message or timer that caused it. Packed
-/// into a number.
+/// Identifies a kind of event. It packs the rule that fired, the node's role and the triggering message or timer
+/// into one number.
 pub(super) type Deed = u32;
 
-/// An event of such a kind, with its time and place.
+/// An event in which a node applies a non-routine protocol rule, such as starting an election. The search calls
+/// this a turning point.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Turn {
     pub(super) at: Time,
     pub(super) node: NodeId,
-    /// The sender of the message that caused it; the node itself if there was none.
+    /// The sender of the message that caused the event, or the node itself if no message did.
     pub(super) peer: NodeId,
     pub(super) deed: Deed,
     /// Whether the message was ignored or refused.
@@ -29,21 +31,21 @@ pub(super) struct Turn {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Sent {
     pub(super) message: MessageName,
-    /// Its word, as an index in the protocol's list.
+    /// The message type, as an index into the protocol's list of messages.
     pub(super) code: u8,
     pub(super) at: Time,
     /// The time when it arrives, or would have arrived.
     pub(super) arrives: Time,
 }
 
-/// The summary of a run, as far as it was computed.
+/// A summary of the simulated part of a trial run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sight {
     pub(super) turns: Vec<Turn>,
     pub(super) sent: Vec<Sent>,
-    /// The code of the timer after which nodes enter a new epoch, if there is one.
+    /// The code of the timer that most often makes a node enter a new epoch, if any.
     pub(super) stands: Option<u8>,
-    /// The leaders, each with the time when it began to lead.
+    /// Each leader, with the time at which it took over.
     leads: Vec<(Time, NodeId)>,
     /// The values that were written.
     writes: Vec<(Key, Value)>,
@@ -51,7 +53,7 @@ pub(super) struct Sight {
     pub(super) broken: bool,
 }
 
-/// The cause of an event, as a number: a message, a timer, a restart, or something else.
+/// Encodes an event's cause (a message, a timer, a restart or anything else) as one byte.
 fn occasion(first: &Record, trace: &Trace) -> u8 {
     if first.kind == Kind::Arrive {
         trace.sending(first).and_then(Record::sends).map_or(0, |message| message.code)
@@ -64,14 +66,14 @@ fn occasion(first: &Record, trace: &Trace) -> u8 {
     }
 }
 
-/// The timer that runs out, by itself or by hand.
+/// Returns the timer that expired or was fired manually in this record, if any.
 fn timer(record: &Record) -> Option<u8> {
     let detail = record.detail();
     if let Detail::Timer { timer } | Detail::Hand { timer, .. } = detail { Some(timer) } else { None }
 }
 
 impl Sight {
-    /// Runs a scenario and examines it.
+    /// Runs a scenario and summarises the run.
     pub(super) fn of(scenario: &Scenario) -> Self {
         let mut run = scenario.run();
         for _ in 0..SLICES_MAX {
@@ -135,12 +137,12 @@ impl Sight {
         self.turns.iter().map(|turn| turn.deed).collect()
     }
 
-    /// The leader at a time, and when it began to lead.
+    /// Returns the most recent leader at time `at`, and when it took over.
     pub(super) fn leader(&self, at: Time) -> Option<(Time, NodeId)> {
         self.leads.iter().rev().find(|(from, _)| *from <= at).copied()
     }
 
-    /// The values that were written to a register, the latest first.
+    /// Returns the values written to `key`, newest first.
     pub(super) fn written(&self, key: Key) -> impl Iterator<Item = Value> + '_ {
         self.writes.iter().rev().filter(move |(own, _)| *own == key).map(|(_, value)| *value)
     }

@@ -1,4 +1,4 @@
-//! Proposes simplifications of a scenario, one after the other.
+//! Generates the simplified scenarios (candidates) that the shrinker tries.
 
 use super::change;
 use super::shrink::calls;
@@ -6,30 +6,31 @@ use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{ClientPlan, Clock, Cluster, Delay, Pace, Shutdown};
 
-/// The steps, in their order. The first ones remove most. All are repeated until none succeeds.
+/// The ways to simplify a scenario, ordered so that those that remove the most come first. They are repeated until
+/// none succeeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// Removes all faults and interventions, then halves, quarters and so on, then single ones.
+    /// Removes faults and manual actions: first all of them, then halves, quarters and so on, down to single events.
     Fewer,
-    /// Makes a fault plain, even if that leaves more notable events: a manner that stays is needed.
+    /// Replaces a special form of a fault, such as a power cut, with the plain fault. This is accepted even if it
+    /// adds notable events, so that only necessary special forms remain.
     Plainer,
-    /// Removes one kind of disturbance of links, disks and clocks, or all kinds.
+    /// Removes one or all of message loss, duplication, disk latency, clock errors and varying delays.
     Calmer,
     /// Removes a client, or some of its requests.
     Clients,
-    /// Removes a node.
     Nodes,
     /// Extends a fault to the end of the run, or until the end of a later one of its kind.
     Windows,
     /// Shortens the time between two events.
     Sooner,
-    /// Uses a small seed.
+    /// Replaces the scenario's random seed with a smaller number.
     Seed,
-    /// Removes two faults or interventions at once.
+    /// Removes two faults or manual actions at once.
     Pairs,
     /// Moves a node to the other side of a partition, if that leaves fewer notable events.
     Shape,
-    /// Moves a time a little, if that leaves fewer notable events.
+    /// Moves an event slightly in time, if that leaves fewer notable events.
     Nudge,
     /// Rounds times to a coarser grid: all of them, then single ones.
     Rounder,
@@ -51,26 +52,26 @@ const STEPS: [Step; 12] = [
 ];
 /// Grids for rounding times, in ms.
 const GRIDS: [u64; 6] = [100, 50, 10, 5, 2, 1];
-/// The number of seeds that are tried, from 1.
+/// The seeds from 1 to this value are tried.
 const SEEDS: u64 = 24;
-/// The most passes through all steps.
+/// The maximum number of passes over all strategies.
 const PASSES_MAX: u32 = 6;
 
-/// The position in the list of proposals.
+/// The shrinker's position in the sequence of candidates.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cursor {
     step: usize,
-    /// The number of the proposal within the step.
+    /// The index of the next candidate within the current strategy.
     place: usize,
-    /// For [`Step::Fewer`]: how many items are removed at a time; 0 before the first proposal.
+    /// How many events [`ShrinkStrategy::RemoveEvents`] removes at a time, or 0 before its first candidate.
     size: usize,
     pass: u32,
-    /// Whether any proposal was accepted in this pass.
+    /// Whether any candidate was accepted in this pass.
     news: bool,
 }
 
 impl Cursor {
-    /// The next proposal; `None` if there is none left.
+    /// Returns the next candidate, or `None` if there are no more.
     pub(super) fn next(&mut self, best: &Scenario) -> Option<Scenario> {
         loop {
             let Some(step) = STEPS.get(self.step) else {
@@ -102,18 +103,18 @@ impl Cursor {
         }
     }
 
-    /// Whether the last proposal is not simpler in itself, so that it is only accepted if it leaves fewer
-    /// notable events.
+    /// Returns whether the last candidate must reduce the number of notable events to be accepted, because it is
+    /// not simpler in itself.
     pub(super) fn is_sideways(&self) -> bool {
         matches!(STEPS.get(self.step), Some(Step::Shape | Step::Nudge))
     }
 
-    /// Whether the last proposal is accepted however many notable events it has.
+    /// Returns whether the last candidate may be accepted even if it has more notable events.
     pub(super) fn is_worth_events(&self) -> bool {
         STEPS.get(self.step) == Some(&Step::Plainer)
     }
 
-    /// Notes that the last proposal was accepted.
+    /// Updates the position after the last candidate was accepted.
     pub(super) fn taken(&mut self, best: &Scenario) {
         self.news = true;
         match STEPS.get(self.step) {
@@ -135,7 +136,7 @@ impl Cursor {
             self.size = all;
         }
         while self.size > 0 && self.place * self.size >= all {
-            // Single items were the last and finest size.
+            // Chunks cannot be smaller than one event.
             if self.size == 1 {
                 return None;
             }
@@ -150,12 +151,12 @@ impl Cursor {
     }
 }
 
-/// The number of faults, interventions, changes of weights and lies.
+/// Counts the faults, manual actions, weight changes and lies.
 fn count(scenario: &Scenario) -> usize {
     scenario.faults.len() + scenario.interventions.len() + scenario.changes.len() + scenario.lies.len()
 }
 
-/// The most faults and interventions for which removing pairs is tried.
+/// Removing pairs is only tried if there are at most this many removable events.
 const PAIRS_OF: usize = 20;
 
 fn without_two(best: &Scenario, place: usize) -> Option<Scenario> {
@@ -168,8 +169,8 @@ fn without_two(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(if one < other { without(best, &[one, other]) } else { best.clone() })
 }
 
-/// The scenario without the faults, interventions, changes and lies with these numbers, counted in the order of
-/// time.
+/// Returns the scenario without the events at the given indices. Faults, manual actions, weight changes and lies
+/// are indexed together in time order.
 fn without(best: &Scenario, gone: &[usize]) -> Scenario {
     let mut order: Vec<(Time, usize)> = Vec::with_capacity(count(best));
     order.extend(best.faults.iter().enumerate().map(|(place, planned)| (planned.fault.from, place)));
@@ -196,7 +197,8 @@ fn without(best: &Scenario, gone: &[usize]) -> Scenario {
     scenario
 }
 
-/// The scenario in which one fault is plain. A clean stop stays where it can only be the user's.
+/// Returns the scenario with one fault replaced by its plain variant. A clean shutdown is kept if only the user can
+/// have added it.
 fn plainer(best: &Scenario, place: usize) -> Option<Scenario> {
     let shutdown = best.fault_spec(place)?.kind.shutdown();
     let mut scenario = best.clone();
@@ -229,7 +231,8 @@ pub(super) fn limit_clients(scenario: &mut Scenario, run: &dyn Cluster, until: T
     }
 }
 
-/// Proposals per client: removed, half of its requests, one request fewer, one at a time, only writes.
+/// The candidates for a client are: remove it, halve its requests, drop one request, send one request at a time,
+/// and send only writes.
 const OF_A_CLIENT: usize = 5;
 
 fn fewer_requests(best: &Scenario, place: usize) -> Option<Scenario> {

@@ -1,7 +1,7 @@
-//! Turns a run that the explorer found into a scenario for the player.
+//! Converts a path found by the explorer (the model checker) into a playable scenario.
 //!
-//! The explorer has no time, so each step gets 10 ms. Messages take longer than the whole run, so that each
-//! arrives or is lost only when a step says so. Timers only run out by hand.
+//! The explorer does not model time, so each step is given 10 ms. The network delay exceeds the duration of the
+//! run, so a message arrives or is lost only when a step says so. Timers are only fired manually.
 
 use crate::catalogue;
 use crate::explore::{Bounds, Choice, Explorer, Limits};
@@ -12,7 +12,7 @@ use crate::sim::{
 };
 use std::collections::BTreeMap;
 
-/// The time between two steps.
+/// The simulated time between two model checker steps when they are replayed as a scenario.
 const STEP: Span = Span::ms(10);
 /// The time that a request takes to reach a node, as in every scenario.
 const ASKS: Span = Span::ms(1);
@@ -22,9 +22,9 @@ const SLICE: u32 = 10_000;
 /// The reason that a run cannot be turned into a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Odd {
-    /// It has more steps than a scenario may have.
+    /// The run has more steps than a scenario allows.
     Long,
-    /// A message arrives more than twice, which no intervention can express.
+    /// A message arrives more than twice, which manual actions cannot express.
     Thrice,
     /// The property is not violated when the scenario is run, so explorer and simulator disagree.
     Holds {
@@ -34,7 +34,7 @@ pub enum Odd {
 }
 
 impl Odd {
-    /// The reason as a sentence.
+    /// Returns the error message.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
@@ -55,8 +55,8 @@ impl Odd {
     }
 }
 
-/// An explorer for the scenario's protocol with its weights, thresholds, settings and flaws. The explorer
-/// itself chooses what fails and when, within `bounds`.
+/// Creates an explorer with the scenario's protocol, weights, thresholds, settings and flaws. The explorer chooses
+/// the faults itself, within `bounds`.
 ///
 /// ```
 /// use quorate::explore::{Bounds, Limits, Progress};
@@ -74,7 +74,7 @@ pub fn explorer(scenario: &Scenario, bounds: Bounds, limits: Limits) -> Explorer
     Explorer::new(Box::new(system), limits)
 }
 
-/// What an exploration has found so far, and which parts of its scenario that does not cover.
+/// Describes the explorer's results so far, and the parts of the scenario that it ignores.
 pub(crate) fn explored(explorer: &Explorer, scenario: Option<&Scenario>, lang: Lang) -> String {
     let (mut found, marks) = (explorer.sentence(lang), lang.marks());
     if scenario.is_some_and(|scenario| scenario.entry.failover.is_some()) {
@@ -95,8 +95,8 @@ pub(crate) fn explored(explorer: &Explorer, scenario: Option<&Scenario>, lang: L
     [found, without].join(marks.space)
 }
 
-/// The shortest run that violates a property, as a scenario; `None` if no violation was found. The scenario
-/// was run to confirm the violation. `scenario` must be the one that the explorer was made for.
+/// Returns the shortest run that violates a property as a scenario, or `None` if no violation was found. The result
+/// is simulated to confirm the violation. `scenario` must be the scenario from which the explorer was created.
 ///
 /// # Errors
 /// If the run cannot be expressed as a scenario, or the scenario does not violate the property.
@@ -113,8 +113,7 @@ pub fn shortest(explorer: &mut Explorer, scenario: &Scenario) -> Option<Result<S
     }))
 }
 
-/// A shortest run to a state, as a scenario; `None` if the state was not found, or does not belong to a
-/// protocol.
+/// Returns a shortest run to `state` as a scenario, or `None` if the state was not reached or is not a protocol state.
 ///
 /// # Errors
 /// If the run cannot be expressed as a scenario.
@@ -149,7 +148,7 @@ fn verified(made: Scenario, property: &'static PropertyWord) -> Result<Scenario,
     }
 }
 
-/// The fate of a message: when it and its copies arrive or are lost.
+/// The times at which a message and its duplicates arrive or are lost.
 #[derive(Default)]
 struct Fate {
     copies: usize,
@@ -158,13 +157,12 @@ struct Fate {
 }
 
 impl Fate {
-    /// Whether the message was really duplicated: if one of two copies was lost, treat it as a single
-    /// delivery.
+    /// Returns whether the message must be duplicated. If one of two copies was lost, it counts as a single delivery.
     fn is_doubled(&self) -> bool {
         self.copies > self.lost.len()
     }
 
-    /// The interventions that make this happen to the message.
+    /// Returns the manual actions that reproduce these deliveries and losses.
     fn hands(&self, message: Which) -> impl Iterator<Item = Intervention> {
         let first = self.arrives.first().map(|at| Intervention::Deliver { message, at: *at });
         let by = match *self.arrives.as_slice() {
@@ -178,7 +176,7 @@ impl Fate {
     }
 }
 
-/// The scenario that carries out these choices.
+/// Builds a scenario that replays the explorer's choices.
 fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenario, Odd> {
     let mut fates: BTreeMap<MessageName, Fate> = BTreeMap::new();
     let mut hands = Vec::new();
@@ -229,7 +227,7 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
         timers_by_hand: true,
         clients: Vec::new(),
         interventions: hands,
-        // The steps were found without liars.
+        // The explorer does not model Byzantine nodes.
         twins: Vec::new(),
         lies: Vec::new(),
         ..if scenario.twins.is_empty() { scenario.unsaid() } else { scenario.alone().unsaid() }

@@ -1,14 +1,13 @@
-//! Sweeps: go through the possible changes of a run one by one.
+//! Sweeps enumerate the possible mutations of a run systematically.
 //!
-//! Storms and themes choose at random what goes wrong; a sweep leaves nothing out. It lists a run's messages
-//! and its turning points, which are the moments at which a node does more than routine work. Then it numbers
-//! the changes. Each message arrives at each later turning point, late or a second time, just before or just
-//! after it. Each node restarts after each moment at which it sent something, and those messages are lost:
-//! the node has written to its disk, but no other node knows. Each node stops at each turning point.
+//! Unlike random and themed schedules, a sweep is exhaustive. It lists a run's messages and turning points (the
+//! times at which a node does non-routine work), and numbers three kinds of mutation. First, each message arrives
+//! late or a second time, just before or after each later turning point. Second, each node crashes just after
+//! sending and those messages are lost, so that no other node knows what it wrote to disk. Third, each node crashes
+//! at each turning point.
 //!
-//! Two changes are of the same kind if they do the same to messages of the same type, or to the same node, at
-//! turning points with the same kind of event. One change of each kind comes first, then a second one of
-//! each, and so on. At the end come pairs of changes.
+//! Two mutations are of the same kind if they affect the same message type or node in the same way, at turning
+//! points with the same kind of event. The kinds are tried in round-robin order. Pairs of mutations come last.
 
 use super::draft::Draft;
 use super::sight::{Deed, Sent, Sight};
@@ -16,38 +15,41 @@ use crate::model::{NodeId, Span, Time};
 use crate::sim::{FaultType, Force, Intervention, Stream};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The time for which a stopped node is down, in quarters of a time unit; `None`: to the end of the run.
+/// The possible downtimes of a crashed node, in quarters of the typical message delay. `None` means that it never
+/// restarts.
 const AWAY: [Option<u64>; 3] = [Some(2), Some(40), None];
-/// The number of ways in which a message can arrive at a turning point: late or a second time, before or
-/// after it.
+/// The number of ways to redeliver a message around a non-routine protocol event: late or a second time, before or
+/// after the event.
 const ARRIVALS: u64 = 4;
-/// The number of ways in which a node can stop at a turning point: before or after it, for each of [`AWAY`].
+/// The number of ways to crash a node around a non-routine protocol event: before or after the event, with each of
+/// the [`DOWNTIME_CHOICES`].
 const STOPS: u64 = 2 * AWAY.len() as u64;
 
-/// The kinds of changes.
 #[derive(Clone, Copy)]
 enum Kind {
-    /// A message of this type arrives at a turning point with this kind of event.
+    /// A message of type `code` arrives late or a second time, just before or after a protocol event of the kind
+    /// `signature`.
     Arrives { code: u8, deed: Deed },
-    /// This node restarts and loses the messages that it sent last, the first of which is of this type.
+    /// The node crashes, and the messages that it has just sent are lost. `code` is the type of the first of these
+    /// messages.
     Unsaid { node: NodeId, code: u8 },
-    /// This node stops at a turning point with this kind of event.
+    /// The node crashes just before or after a protocol event of the kind `signature`.
     Stops { node: NodeId, deed: Deed },
 }
 
-/// A run with the list of its changes.
+/// A base run and an index of its possible mutations.
 #[derive(Clone)]
 pub(super) struct Sweep {
     base: Draft,
     /// The messages by type, in the order of arrival.
     messages: BTreeMap<u8, Vec<Sent>>,
-    /// The turning points by kind of event. Each time occurs only once.
+    /// The times of the run's non-routine protocol events, by kind of event. Each time occurs only once.
     turns: BTreeMap<Deed, Vec<Time>>,
     /// The times at which a node sends something, by node and type of the first message.
     sendings: BTreeMap<(NodeId, u8), Vec<Time>>,
-    /// The kinds of changes with the number of changes of each, the smallest number first.
+    /// The number of mutations of each kind, in ascending order.
     kinds: Vec<(u64, Kind)>,
-    /// Rotates the order of kinds, so that other seeds begin with other kinds.
+    /// Rotates the order in which the kinds of mutation are tried, so that different seeds begin with different kinds.
     seed: u64,
 }
 
@@ -86,13 +88,13 @@ impl Sweep {
         kinds
     }
 
-    /// The number of single changes.
+    /// Returns the number of single mutations.
     fn total(&self) -> u64 {
         self.kinds.iter().map(|(count, _)| count).sum()
     }
 
-    /// The run with this number: first those with one change, then those with two, then the unchanged run
-    /// with other seeds.
+    /// Returns the schedule with the given number. Single mutations come first, then pairs, then the base run with
+    /// other seeds.
     pub(super) fn nth(&self, number: u64) -> Draft {
         let (mut draft, total) = (self.base.clone(), self.total());
         let Some(pair) = number.checked_sub(total) else {
@@ -111,11 +113,11 @@ impl Sweep {
         draft
     }
 
-    /// Applies the change with this number.
+    /// Applies the mutation with the given number.
     fn change(&self, draft: &mut Draft, number: u64) {
         let (mut left, mut before) = (number, 0);
         for (place, (count, _)) in self.kinds.iter().enumerate() {
-            // This kind and all later ones have more than `before` changes, so they take turns.
+            // This kind and all later kinds have more than `before` mutations, so they are interleaved.
             let width = (self.kinds.len() - place) as u64;
             if left < (count - before) * width {
                 let which = place + spread((left % width + self.seed % width) % width, width) as usize;
@@ -128,7 +130,7 @@ impl Sweep {
         }
     }
 
-    /// Applies the change with this number among those of a kind.
+    /// Applies the `index`-th mutation of `kind`.
     fn make(&self, draft: &mut Draft, kind: Kind, place: u64) {
         match kind {
             Kind::Arrives { code, deed } => {
@@ -159,7 +161,8 @@ impl Sweep {
     }
 }
 
-/// The turning points of a run. If several events happen at the same time, the rarest kind counts.
+/// Groups the times of a run's non-routine protocol events by kind of event. Simultaneous events count only towards
+/// the rarest kind.
 fn turns(sight: &Sight) -> BTreeMap<Deed, Vec<Time>> {
     let mut often: BTreeMap<Deed, usize> = BTreeMap::new();
     sight.turns.iter().for_each(|turn| *often.entry(turn.deed).or_default() += 1);
@@ -185,7 +188,7 @@ const fn beside(at: Time, after: bool) -> Time {
     if after { Time(at.0 + 1) } else { Time(at.0.saturating_sub(1)) }
 }
 
-/// Lets a message arrive at a later time, either instead of its own time or in addition.
+/// Delivers a message at `at`, either instead of or (if `twice`) in addition to its original delivery.
 fn arrive(draft: &mut Draft, sent: &Sent, at: Time, twice: bool) {
     let message = sent.message.into();
     draft.hand(if twice {
@@ -195,7 +198,7 @@ fn arrive(draft: &mut Draft, sent: &Sent, at: Time, twice: bool) {
     });
 }
 
-/// Stops a node for this many quarters of a time unit; `None`: to the end of the run.
+/// Crashes a node for `downtime` quarters of the typical message delay, or permanently if `downtime` is `None`.
 fn stop(draft: &mut Draft, node: NodeId, from: Time, away: Option<u64>) {
     let until = away.map_or(u64::MAX, |quarters| from.0 + (draft.unit * quarters / 4).max(1));
     draft.window(FaultType::crash(node), from.0, until);

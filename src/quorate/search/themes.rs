@@ -1,12 +1,12 @@
-//! Themes and variations: make something unusual happen, and test the cluster at that moment.
+//! Themed schedules, which cause an unusual event and probe the cluster at that moment.
 //!
-//! A node's promises are tested when others ask it to break them. A theme is made in two steps. First, a run
-//! is changed in one place: something arrives late or twice, or a node restarts. Several such runs are made, and the
-//! run with the rarest kind of event is used, usually while the leader is connected to just a quorum. Second, the
-//! cluster is tested at that event: the leader is cut off and others try to lead, or a node restarts during a request,
-//! or stops for good and loses the messages that it has just sent; and clients ask both sides. Half of the variations
-//! apply another test at the same moment; in the others, one more thing arrives late, twice or not at all around that
-//! time.
+//! A *theme* tests whether nodes keep their guarantees under pressure, and is built in two steps. First, a run is
+//! mutated once: a message arrives late or twice, or a node restarts. Of several such runs, the one with the rarest
+//! kind of event is chosen, usually while the leader can reach only a bare quorum. Second, a *probe* is added at
+//! that event: the leader is cut off and others try to take over, a node restarts during a request, or a node
+//! crashes permanently and its in-flight messages are lost. Clients then send requests to both sides. Half of a
+//! theme's *variations* apply a different probe at the same event. The others delay, duplicate or drop something
+//! else around that time.
 
 use super::draft::Draft;
 use super::rounds;
@@ -15,9 +15,10 @@ use crate::model::{Key, NodeId, NodeSet, Op, Span, Time};
 use crate::sim::{Delay, FaultType, Intervention, MessageName, Stream};
 use std::collections::BTreeMap;
 
-/// The number of runs with one change that are examined for each theme.
+/// The number of mutated runs that are examined to find the rare event around which a group of fault schedules is
+/// built.
 const TWISTS: usize = 4;
-/// The weight of chance in choosing the event that counts as the rarest.
+/// The largest random factor by which an event's frequency score is multiplied when choosing the rarest event.
 const DRAW: u64 = 64;
 
 /// Picks a random item. All kinds are equally likely, however many items they have.
@@ -33,17 +34,18 @@ fn even<T: Copy, K: Ord>(
     draft.pick(&of_kind)
 }
 
-/// A run with an unusual event, and the same run with a test at that event.
+/// A schedule that leads to an unusual event, both without and with a probe (extra faults and requests) at that event.
 #[derive(Clone)]
 pub(super) struct Theme {
-    /// The run without the test.
+    /// The fault schedule that leads to the rare event, without the extra faults and requests that test the cluster
+    /// there.
     odd: Draft,
     seen: Sight,
     here: Option<Turn>,
-    /// The run with the test.
+    /// The fault schedule with extra faults and requests that test the cluster at the rare event.
     tested: Draft,
     sight: Sight,
-    /// The times of the interventions that belong to the test.
+    /// The times of the rare event and of the faults and manual actions that follow it, in µs.
     marks: Vec<u64>,
 }
 
@@ -57,7 +59,7 @@ impl Theme {
             let mut other = draft.branch();
             let Some(turn) = turning(&mut other, &plain, tight) else { continue };
             let when = turn.at.0 + other.quarters(0, 4);
-            // Usually a message of the same node is changed, otherwise any.
+            // Usually mutate a message to or from the same node.
             let near = Some(Turn { peer: turn.node, ..turn }).filter(|_| !other.one_in(4));
             if other.one_in(4) {
                 twist(&mut other, &plain, near, when);
@@ -83,13 +85,14 @@ impl Theme {
         Self { sight: Sight::of(&tested.scenario), odd, seen, here: Some(here), tested, marks }
     }
 
-    /// A theme without an unusual event, or whose run already violates a property.
+    /// Wraps a fault schedule without adding faults or requests, for a run that has no unusual event or already
+    /// violates a property.
     fn without(draft: Draft, seen: Sight) -> Self {
         Self { odd: draft.clone(), sight: seen.clone(), seen, here: None, tested: draft, marks: Vec::new() }
     }
 
-    /// A variation. Every second one applies another test at the same moment; the others change one thing in
-    /// the test, usually right after one of its interventions.
+    /// Generates a fault schedule around the rare event. Odd-numbered variations add new faults and requests at
+    /// that event. The others mutate the existing schedule, usually just after one of its added actions.
     pub(super) fn vary(&self, variation: u64, chance: Stream) -> Draft {
         let is_new = self.here.filter(|_| variation % 2 == 1);
         let mut draft = if is_new.is_some() { self.odd.clone() } else { self.tested.clone() };
@@ -108,7 +111,7 @@ impl Theme {
     }
 }
 
-/// Tests the cluster at a moment, and returns the times of the test's interventions.
+/// Adds faults and requests that test the cluster at the given event, and returns their times.
 fn test(draft: &mut Draft, sight: &Sight, here: Turn) -> Vec<u64> {
     match draft.chance.below(8) {
         0..4 => depose(draft, sight, here),
@@ -126,29 +129,30 @@ fn test(draft: &mut Draft, sight: &Sight, here: Turn) -> Vec<u64> {
     hands.chain(faults).map(|at| at.0).filter(|at| *at >= here.at.0).chain([here.at.0; 4]).collect()
 }
 
-/// A period in which the leader is connected to just a quorum, so that everything depends on these few nodes.
+/// A period in which the leader can reach only a bare quorum, so that progress depends on each of its nodes.
 #[derive(Clone, Copy)]
 pub(super) struct Tight {
-    /// A moment when the other nodes have been cut off for some time.
+    /// The start of the period, by which time the nodes outside the quorum have been cut off from the leader for a
+    /// while.
     from: Time,
     until: Time,
     few: NodeSet,
 }
 
-/// Whether an event happens at one of the few nodes during the tight period; always true without such a
-/// period.
+/// Returns whether an event happens on a member of the bare quorum during the period, or `true` if there is no period.
 fn within(tight: Option<Tight>, turn: &Turn) -> bool {
     tight.is_none_or(|Tight { from, until, few }| (from..until).contains(&turn.at) && few.contains(turn.node))
 }
 
-/// A random event. Often one in which a node refuses something, because it keeps a promise there.
+/// Picks a random event. It prefers events in which a node rejects a message, because that is where guarantees are
+/// enforced.
 fn turning(draft: &mut Draft, sight: &Sight, tight: Option<Tight>) -> Option<Turn> {
     let there = || sight.turns.iter().copied().filter(|turn| within(tight, turn));
     let refused = draft.one_in(2) && there().any(|turn| turn.refused);
     even(draft, there().filter(|turn| turn.refused || !refused), |turn| turn.deed)
 }
 
-/// A random event, in which rare kinds are more likely, and a score for how rare it is.
+/// Picks a random event, preferring rare kinds. Also returns its score, which is lower for rarer events.
 fn seldom(draft: &mut Draft, turns: impl Iterator<Item = Turn>, habits: &Habits) -> Option<(u64, Turn)> {
     let mut kinds: BTreeMap<Deed, Vec<Turn>> = BTreeMap::new();
     turns.for_each(|turn| kinds.entry(turn.deed).or_default().push(turn));
@@ -161,8 +165,8 @@ fn seldom(draft: &mut Draft, turns: impl Iterator<Item = Turn>, habits: &Habits)
     Some((count, turn))
 }
 
-/// Lets an earlier message arrive late or twice at time `when`; often one that was sent before the present
-/// leader began to lead.
+/// Makes an earlier message arrive late or twice, at time `when`. It prefers messages sent before the current
+/// leader took over.
 fn belate(draft: &mut Draft, sight: &Sight, near: Option<Turn>, when: u64) {
     let since = sight.leader(Time(when)).filter(|_| draft.one_in(2)).map_or(when, |(since, _)| since.0);
     let is_near = |sent: &Sent| {
@@ -178,8 +182,8 @@ fn belate(draft: &mut Draft, sight: &Sight, near: Option<Turn>, when: u64) {
     }
 }
 
-/// Changes one thing at time `when`. If `near` is given, a changed message usually belongs to the nodes of
-/// that event.
+/// Applies one random mutation at time `when`. If `near` is given, the mutation usually affects the nodes of that
+/// event.
 fn twist(draft: &mut Draft, sight: &Sight, near: Option<Turn>, when: u64) {
     let node = near.map_or(draft.any_node(), |turn| turn.node);
     match draft.chance.below(12) {
@@ -225,7 +229,7 @@ fn crash(draft: &mut Draft, sight: &Sight, node: NodeId, (from, until): (u64, u6
     }
 }
 
-/// A message, usually together with those of the same type that its sender sent to others at the same time.
+/// Returns `sent`, usually with the other messages of the same broadcast (same sender, type and time).
 fn with(draft: &mut Draft, sight: &Sight, sent: Sent) -> Vec<Sent> {
     if draft.one_in(3) {
         return vec![sent];
@@ -247,7 +251,7 @@ fn late(draft: &mut Draft, sent: Sent, when: u64) {
     draft.hand(hand);
 }
 
-/// Examines a run with one random change, to learn which events are usual.
+/// Summarises a run with one random mutation, to learn which events are common.
 pub(super) fn usual(draft: &mut Draft) -> Sight {
     let (plain, tight) = stage(draft);
     let Some(turn) = turning(draft, &plain, tight) else { return plain };
@@ -255,7 +259,8 @@ pub(super) fn usual(draft: &mut Draft) -> Sight {
     Sight::of(&draft.scenario)
 }
 
-/// Prepares the run with which a theme begins.
+/// Randomises the run in which to look for a rare event. Returns its summary, and any period in which the leader
+/// can reach only a bare quorum.
 pub(super) fn stage(draft: &mut Draft) -> (Sight, Option<Tight>) {
     draft.reseed();
     draft.vary_clients();
@@ -271,7 +276,7 @@ pub(super) fn stage(draft: &mut Draft) -> (Sight, Option<Tight>) {
         busy(draft);
     }
     if draft.one_in(3) {
-        // Clients are removed; requests are sent only where they matter.
+        // Replace the clients with individually placed requests.
         draft.scenario.clients.clear();
         for _ in 0..draft.chance.below(3) {
             let (node, at) = (draft.any_node(), draft.quarters(0, 60));
@@ -292,7 +297,7 @@ pub(super) fn stage(draft: &mut Draft) -> (Sight, Option<Tight>) {
     (Sight::of(&draft.scenario), tight)
 }
 
-/// Keeps a node busy: clients send requests without waiting for answers.
+/// Sends a node a burst of requests without waiting for replies.
 fn busy(draft: &mut Draft) {
     let (node, keys) = (draft.any_node(), 1 + draft.chance.below(8));
     let (mut now, pace) = (draft.chance.below(draft.length() / 2 + 1), draft.quarters(2, 16));
@@ -304,7 +309,7 @@ fn busy(draft: &mut Draft) {
     }
 }
 
-/// For a long period, connects the leader to just a quorum.
+/// Cuts the leader off from all but a bare quorum for a long period.
 fn narrow(draft: &mut Draft, sight: &Sight) -> Option<Tight> {
     let Turn { at, node, .. } = even(draft, sight.turns.iter().copied(), |turn| turn.deed)?;
     let leader = sight.leader(at).map_or(node, |(_, leader)| leader);
@@ -321,8 +326,8 @@ fn narrow(draft: &mut Draft, sight: &Sight) -> Option<Tight> {
     (draft.scenario.faults.len() > before).then_some(tight)
 }
 
-/// Deposes the leader: it is cut off, or hears everything late. Others try to lead one after the other, and
-/// clients ask both sides.
+/// Cuts off the leader or delays all messages to it. Other nodes then start elections in turn, and clients send
+/// requests to both sides.
 fn depose(draft: &mut Draft, sight: &Sight, here: Turn) {
     let Turn { at, node, peer, .. } = here;
     let old = sight.leader(at).filter(|_| !draft.one_in(8)).map_or(node, |(_, leader)| leader);
@@ -367,7 +372,7 @@ fn revive(draft: &mut Draft, sight: &Sight, here: Turn) {
     question(draft, sight, back);
 }
 
-/// Clients send requests to some nodes, and finally read from some.
+/// Sends a few random requests to random nodes, and some reads over a longer period.
 fn question(draft: &mut Draft, sight: &Sight, from: u64) {
     for _ in 0..3 {
         let (node, at) = (draft.any_node(), from + draft.quarters(0, 120));

@@ -1,9 +1,9 @@
-//! Turns: two or three nodes are connected to a quorum one after the other, and each loses the connection
-//! before it has finished.
+//! Schedules in which two or three nodes take turns being connected to a quorum, and each is cut off before it
+//! finishes its work.
 //!
-//! The next node has to deal with what the previous one left unfinished, which is the subtle part of
-//! consensus protocols. In a turn, a timer of the node runs out while it is connected to just a quorum; right
-//! after that it only reaches a few nodes.
+//! The next node must recover the unfinished work, which is the subtle part of consensus protocols. In each turn,
+//! one of the node's timers fires while it can reach a quorum. Immediately afterwards, it can reach only a few
+//! nodes.
 
 use super::aims;
 use super::draft::Draft;
@@ -11,21 +11,24 @@ use super::rounds::{edge, quorum};
 use crate::model::{NodeId, NodeSet, Span};
 use crate::sim::FaultType;
 
-/// The most turns of a schedule.
+/// The maximum number of leadership turns in a fault schedule. In each turn, a node briefly reaches a quorum and is
+/// then cut off.
 const TURNS_MAX: u64 = 40;
-/// The greatest number of turns, minus two, of a schedule that is drawn with foresight.
+/// The maximum number of leadership turns, beyond the first two, in a schedule that chooses each turn by simulating
+/// alternatives.
 const CONTENDED_MAX: u64 = 8;
-/// The number of alternatives that are drawn for each of these turns.
+/// The number of random alternatives that are simulated to choose each leadership turn of a fault schedule.
 const ALTERNATIVES: usize = 6;
-/// The most records that are computed for the foresight. In an expensive scenario, fewer turns get it.
+/// The maximum number of trace records to simulate for lookahead. In an expensive scenario, the later turns get no
+/// lookahead.
 const FORESIGHT_MAX: usize = 300_000;
 
-/// A node that takes turns.
+/// A node that competes for leadership in its turns.
 struct Actor {
     node: NodeId,
-    /// The nodes that are connected to it when its turn begins.
+    /// The nodes that the contender can reach when its turn begins.
     many: NodeSet,
-    /// Nodes that may be connected to it after that.
+    /// The nodes that may stay reachable after the contender loses its quorum.
     company: [NodeId; 2],
 }
 
@@ -37,7 +40,7 @@ impl Actor {
         Self { node, many, company: [draft.any_node(), draft.any_node()] }
     }
 
-    /// The node, with the few that it still reaches after its turn.
+    /// Returns the contender and a few random nodes that it can still reach after losing its quorum.
     fn few(&self, draft: &mut Draft) -> NodeSet {
         let [one, other] = self.company;
         let company = match draft.chance.below(8) {
@@ -51,7 +54,7 @@ impl Actor {
     }
 }
 
-/// Fills a part of the run with turns.
+/// Adds leadership turns to the schedule. In each turn, a node briefly reaches a quorum and is then cut off.
 pub(super) fn play(draft: &mut Draft) {
     let stage = Stage::draw(draft);
     let turns = if draft.one_in(2) { TURNS_MAX } else { 2 + draft.chance.below(TURNS_MAX) };
@@ -62,8 +65,8 @@ pub(super) fn play(draft: &mut Draft) {
     }
 }
 
-/// Turns with foresight: several alternatives are drawn for each, and the one is used after which the nodes'
-/// histories differ most.
+/// Adds turns with lookahead. For each turn, it simulates several alternatives and keeps the one after which the
+/// nodes' histories differ most.
 pub(super) fn contend(draft: &mut Draft) {
     let stage = Stage::draw(draft);
     let turns = 3 + draft.chance.below(CONTENDED_MAX);
@@ -91,10 +94,10 @@ pub(super) fn contend(draft: &mut Draft) {
     }
 }
 
-/// The acting nodes, and the frequency of crashes.
+/// Generates the faults that make two or three nodes lead in turn, each being cut off before it finishes its work.
 struct Stage {
     cast: Vec<Actor>,
-    /// The number of turns in ten that have a crash.
+    /// The probability of a crash in a turn, in tenths.
     crashes: u64,
 }
 
@@ -107,7 +110,8 @@ impl Stage {
         Self { cast, crashes: [0, 3, 7][draft.chance.below(3) as usize] }
     }
 
-    /// Adds a turn and returns the time of its end.
+    /// Adds the faults and timeouts for one node's turn at leading, starting at `begin`. Returns the turn's end
+    /// time, in µs.
     fn turn(&self, draft: &mut Draft, turn: u64, begin: u64) -> u64 {
         if begin >= draft.length() {
             return begin;
@@ -118,12 +122,11 @@ impl Stage {
         let Actor { node: actor, many, .. } = self.cast[place];
         let mut group = if draft.one_in(8) { edge(draft, actor) } else { many };
         group.insert(actor);
-        // A node that was away may be behind the others by more than one epoch, so its timer may have to run
-        // out several times.
+        // A node that was cut off may be several epochs behind, so its timer may need to fire more than once.
         for _ in 0..[1, 2, 2, 3][draft.chance.below(4) as usize] {
             draft.time_out(actor, now);
         }
-        // Long enough for a message and its answer.
+        // Long enough for one round trip.
         let more = draft.chance.below(4) / 3;
         let end = now + draft.quarters(10 + 4 * more, 10 + 4 * more);
         hear(draft, everyone, group, now, end);
@@ -155,7 +158,7 @@ impl Stage {
     }
 }
 
-/// Connects only the nodes of a group with each other for a while.
+/// Partitions `group` from the other nodes between `from` and `until`.
 fn hear(draft: &mut Draft, everyone: NodeSet, group: NodeSet, from: u64, until: u64) {
     if group != everyone {
         draft.fault(FaultType::Partition { groups: vec![group] }, from, until);

@@ -1,11 +1,12 @@
-//! The actions of a person. The list is closed: whatever else can be asked of a session is an [`Intent`](super::Intent).
+//! The basic user actions on a session. The enum is exhaustive, so any new request must be added to
+//! [`Intent`](super::Intent) instead.
 
 use super::{Edit, Selection, Side, Speed};
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::tell::{Reader, Topic};
 
-/// An action of a person.
+/// A user action that controls playback or changes the session.
 #[derive(Clone, Debug)]
 pub enum Action {
     /// Plays if paused, pauses if playing.
@@ -18,13 +19,13 @@ pub enum Action {
     Step(i32),
     /// Goes this many notable events forward, or back if negative.
     Jump(i32),
-    /// Goes to a time, but not past an unanswered question.
+    /// Moves the playhead to this time, but not past an unanswered question in the story.
     Seek(Time),
     /// Goes to a time, even past unanswered questions. Meant for the page that embeds a run, not for a reader.
     SeekPast(Time),
     /// Goes to the event that a record of the trace belongs to.
     SeekRecord(usize),
-    /// Sets the speed of playing.
+    /// Sets the playback speed.
     SetSpeed(Speed),
     /// Changes the scenario. Edits with the same gesture number (one drag) are undone together.
     Edit(Edit, Option<u32>),
@@ -34,41 +35,41 @@ pub enum Action {
     Redo,
     /// Opens another scenario, at the given time or at the author's start.
     Open(Box<Scenario>, Option<Time>),
-    /// Names the original that the open scenario is a modified copy of.
+    /// Sets the original scenario from which the open scenario was derived.
     MadeFrom(Box<Scenario>),
-    /// Computes the run again, because more properties can be checked now.
+    /// Recomputes the run, because the page has loaded the code for more property checks.
     Check,
     /// Goes back to the scenario as it was opened; this can be undone.
     Revert,
-    /// Goes this many stops forward in the tale, or back if negative.
+    /// Moves this many narration steps forward, or back if negative.
     Tell(i32),
-    /// Plays from shortly before the point where the reader's changes for a goal first change the run.
+    /// Plays from shortly before the point where the reader's edits for a goal first affect the run.
     Replay,
     /// Leaves the reader's current goal and restores the run as it was before.
     LeaveGoal,
-    /// Answers the question at which the run waits, by the index of the answer.
+    /// Answers the pending question with the choice at this index.
     Answer(usize),
-    /// Continues with a goal from the story of the original scenario, by its beat.
+    /// Resumes the goal at this step of the original scenario's story.
     Try(usize),
     /// Applies the goal's solution to the scenario.
     Solve,
-    /// Says whether the lesson is being written: then its words stay, whatever else is changed.
+    /// Turns authoring mode on or off. In this mode, edits never remove the lesson's text.
     Write(bool),
-    /// Starts to record the solution of a goal, by its beat: the following changes become the solution.
+    /// Starts recording the solution of the goal at this story step. The following edits become the solution.
     Record(usize),
-    /// Continues such a recording after a reload: the open scenario was made from the lesson for the goal of
-    /// this beat.
+    /// Resumes recording a solution after a reload. The open scenario is the solution so far for the goal at this
+    /// story step.
     RecordOn(usize),
-    /// Ends the recording and keeps the solution, or drops it. The scenario is restored either way.
+    /// Stops recording a goal's solution, and saves it if the flag is true. The scenario is restored either way.
     KeepSolution(bool),
-    /// Tells the story again from its first sentence, with all answers forgotten.
+    /// Restarts the story from its first caption and clears all answers.
     Retell,
     /// Sets the reader's language, pace and abilities.
     Read(Reader),
-    /// Selects something for a closer look.
+    /// Selects an item to inspect.
     Select(Selection),
-    /// Asks for the reason of something on show.
+    /// Requests an explanation of something that is displayed.
     Ask(Topic),
-    /// Turns to one of the two labs.
+    /// Moves the focus to one of the two side-by-side runs.
     Look(Side),
 }

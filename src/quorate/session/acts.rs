@@ -1,5 +1,5 @@
-//! What a person does to the picture and no single [`Edit`] expresses: naming a node, splitting the network anew, and
-//! mending it.
+//! Actions on the diagram that no single [`Edit`] can express: renaming a node, repartitioning the network and
+//! repairing links.
 
 use super::{Edit, Session, fork};
 use crate::model::{NodeId, NodeSet};
@@ -18,7 +18,7 @@ impl Session {
         Ok(())
     }
 
-    /// Whether nodes may be named: not in a recording, during a goal, or where edits are restricted.
+    /// Returns whether nodes may be renamed. They may not be in a recording, during a goal, or if edits are restricted.
     #[must_use]
     pub fn may_rename(&self) -> bool {
         !self.plays_recording() && self.task.is_none() && self.allowed.is_none()
@@ -33,8 +33,9 @@ impl Session {
             && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
     }
 
-    /// The edits that let messages between two sets of nodes arrive in time from now on. Other links stay as they are.
-    /// If the sets are all nodes, and the first is a side of a partition, it joins the largest other side.
+    /// Returns the edits that repair the cut or slow links between `one` and `other` from the playhead on. Other
+    /// links are unaffected. If the two sets cover all nodes and `one` is a side of a partition, it joins the
+    /// largest other side.
     #[must_use]
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other fault affects particular links")]
     pub fn mending(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
@@ -62,7 +63,8 @@ impl Session {
         })
     }
 
-    /// The edits that take away the walls on show: they end the partitions, or else the cuts that make the sides.
+    /// Returns the edits that heal the displayed partition. They end the active partition faults or, if there are
+    /// none, the link cuts.
     #[must_use]
     pub fn healing(&self) -> Vec<Edit> {
         let partitions = self.splitting(NodeSet::EMPTY);
@@ -70,7 +72,7 @@ impl Session {
         if partitions.is_empty() { cuts() } else { partitions }
     }
 
-    /// The edits that end all present faults of the network.
+    /// Returns the edits that end all active network faults.
     #[doc(hidden)]
     #[must_use]
     pub fn repairing_network(&self) -> Vec<Edit> {
@@ -84,7 +86,8 @@ impl Session {
         self.ending(|kind| (*kind == FaultType::DiskStall { node }).then(Vec::new))
     }
 
-    /// The edits that split these nodes from the others from now on, in place of any present partition.
+    /// Returns the edits that partition `side` from the other nodes from the playhead on, replacing any active
+    /// partition.
     #[must_use]
     pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {
         let mut edits = self.ending(|kind| matches!(kind, FaultType::Partition { .. }).then(Vec::new));
@@ -99,8 +102,9 @@ impl Session {
         edits
     }
 
-    /// The edits that end some of the present faults: those for which `left` gives the faults that go on in their place.
-    /// A fault that has only just begun is removed. The last fault comes first, so that indices hold.
+    /// Returns the edits that end each active fault for which `replacements` returns `Some`, and start the returned
+    /// faults instead. A fault that starts exactly at the playhead is removed. Faults are edited in reverse order
+    /// so that their indices stay valid.
     fn ending(&self, left: impl Fn(&FaultType) -> Option<Vec<FaultType>>) -> Vec<Edit> {
         let (at, mut edits) = (self.frame().at, Vec::new());
         for (place, fault) in fork::faults(&self.scenario, self.focus).iter().enumerate().rev() {
@@ -119,7 +123,7 @@ impl Session {
     }
 }
 
-/// Links, as pairs of senders and receivers, without those from `a` to `b`.
+/// Removes the links from `a` to `b` from a list of (senders, receivers) pairs.
 fn without(links: Vec<(NodeSet, NodeSet)>, a: NodeSet, b: NodeSet) -> Vec<(NodeSet, NodeSet)> {
     let pieces =
         links.into_iter().flat_map(|(from, to)| match from.and(a).is_empty() || to.and(b).is_empty() {

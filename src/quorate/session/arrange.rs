@@ -1,4 +1,4 @@
-//! Changes of where the nodes stand and of what they are there for.
+//! Edits to a scenario's topology: its sites, node config and Byzantine nodes.
 
 use super::changes::Scope;
 use super::nodes::{drop_twins, keep_instances};
@@ -8,36 +8,37 @@ use crate::scenario::{LIES_MAX, PRIORITY_MAX, Refusal, Scenario, Words};
 use crate::sim::{DELAY_MAX, FaultType};
 use crate::survive::{Cluster, best_moment};
 
-/// A change of a scenario's sites, duties or liars. Sites are given by their names.
+/// An edit to a scenario's sites, node config or Byzantine nodes. Sites are identified by name.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Arrange {
-    /// Moves nodes to a site, which is made if it is new. An empty name takes them away from theirs.
+    /// Moves nodes to a site, creating the site if necessary. An empty name removes the nodes from their sites.
     Put(NodeSet, String),
-    /// Gives a site another name.
+    /// Renames a site.
     Rename(String, String),
     /// Removes a site; its nodes stay.
     Remove(String),
     /// Sets the latency between two sites, or removes it.
     Latency([String; 2], Option<Span>),
-    /// Makes a node an arbiter, or gives it data again.
+    /// Sets whether a node is an arbiter, which votes but stores no data.
     Arbiter(NodeId, bool),
     /// Sets a node's priority.
     Priority(NodeId, u16),
-    /// Sets the node that leads first.
+    /// Sets the initial leader.
     Leader(Option<NodeId>),
-    /// Makes a node lie by giving it a twin.
+    /// Makes a node Byzantine by giving it a twin.
     Twin(NodeId),
-    /// Removes all twins, with their faults.
+    /// Makes all Byzantine nodes honest by removing their twins and the twins' faults.
     Honest,
-    /// Makes a liar tell a lie, if it can.
+    /// Makes a Byzantine node falsify a message or its replies, if possible.
     Tell(Lie),
-    /// Takes a lie back.
+    /// Removes a Byzantine node's lie.
     Retract(Lie),
 }
 
 impl Session {
-    /// Changes the sites of the real cluster, if the run is the model of one, and otherwise the scenario.
+    /// Applies a topology edit. If the run models a real cluster, a site edit changes that cluster instead of only
+    /// the scenario.
     pub(super) fn rearrange_with_cluster(&mut self, change: &Arrange) -> Result<(), Refusal> {
         let Some(cluster) = self.cluster().filter(|_| change.is_of_sites() && self.may_rename()) else {
             return self.rearrange(change);
@@ -81,7 +82,7 @@ impl Session {
         }
     }
 
-    /// A name that no site and no node has: `Site 1`, `Site 2`…
+    /// Returns the first of `Site 1`, `Site 2` and so on that is not the name of a site or node.
     #[must_use]
     pub fn new_site(&self, lang: Lang) -> String {
         let is_free =
@@ -89,7 +90,7 @@ impl Session {
         (1..).map(|number: u32| said!(lang, "Site {number}", number)).find(is_free).unwrap_or_default()
     }
 
-    /// The real cluster of which the open run is a model, or the reason why it cannot be read.
+    /// Parses the real cluster that the open scenario models, or returns `None` if there is none.
     #[must_use]
     pub fn cluster(&self) -> Option<Result<Cluster, Refusal>> {
         self.scenario.cluster.as_deref().map(Cluster::from_value)
@@ -103,7 +104,7 @@ impl Session {
             Some(rows[old.shown(&self.scenario, &rows)?].clone())
         });
         let (mut run, own) = (cluster.opening(shown.as_ref().map(|row| &row.lost)), &self.scenario);
-        // What a person has added to the run stays, as long as the nodes and the protocol do.
+        // Keep the user's additions if the nodes and the protocol are unchanged.
         if (run.entry, &run.names) == (own.entry, &own.names) && !run.names.is_empty() {
             if shown.is_none() {
                 run.text = Words::default();
@@ -111,7 +112,7 @@ impl Session {
                 run.duration = own.duration;
                 run.interventions.clear();
             }
-            // The commands of a row's operator belong to the row.
+            // Operator commands generated for the old table row are not user additions.
             let of_row = old.as_ref().zip(shown).and_then(|(old, row)| old.run(&row.steps, row.leader).ok());
             let of_row = of_row.map(|run| run.interventions).unwrap_or_default();
             let model = old.and_then(|old| old.run(&[], None).ok());
@@ -178,7 +179,7 @@ impl Arrange {
             Self::Retract(lie) => after.lies.retain(|own| own != lie),
         }
         after.fit_topology();
-        // Sites follow their nodes, unless their author has chosen another order.
+        // Keep the sites sorted by their first node, unless the author chose another order.
         if before.sites.is_sorted_by_key(|site| site.nodes.bits().trailing_zeros()) {
             after.order_sites_by_nodes();
         }

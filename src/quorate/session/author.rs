@@ -1,5 +1,4 @@
-//! Supports the author of a lesson: adds a step for the moment on show, and records a goal's solution by changing
-//! the scenario.
+//! Lesson authoring: adding a story step at the playhead, and recording a goal's solution from the author's edits.
 
 use super::changes::State;
 use super::narrator::{Lesson, Trial};
@@ -18,7 +17,7 @@ mod tests;
 /// The kinds of steps that an author can add.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A sentence to read.
+    /// A caption to read.
     Say,
     /// A question about what happens next.
     Ask,
@@ -26,10 +25,9 @@ pub enum Step {
     Reach,
 }
 
-/// The mistakes in a story, each with the index of its step; `None`: the story as a whole.
+/// The problems found in a story, each with the index of its step, or `None` if it concerns the whole story.
 pub type Troubles = Vec<(Option<usize>, Trouble)>;
 
-/// The undo and redo lists.
 pub(super) type Ways = (Vec<State>, Vec<State>);
 
 const LOOK: Text = text!("Look here.");
@@ -39,9 +37,9 @@ const NOTHING: Text = text!("Nothing");
 const ON: Text = text!("The run continues as before");
 
 impl Session {
-    /// A new step of the story for the moment on show, and its index in the story. In one language, it starts
-    /// out with what the narrator says there, for the author to change. A new goal has no claims: the author
-    /// has to choose them. A run that is too long to be told is not searched: the step gets no moment.
+    /// Creates a story step at the playhead, and returns it with the index at which to insert it. Its text in
+    /// `lang` is prefilled from the narrator, for the author to edit. A new goal has no claims until the author
+    /// adds them. If the run is too long to narrate, the step gets no trigger.
     #[must_use]
     pub fn new_step(&self, step: Step, lang: Lang) -> (usize, Beat) {
         let (scenario, run) = (&self.first.scenario, &*self.first.run);
@@ -85,7 +83,7 @@ impl Session {
         }
     }
 
-    /// The index in `story` of a new step that is told at the moment on show.
+    /// Returns the index in `story` at which to insert a step for the playhead's time.
     fn place_now(&self, story: &[Beat]) -> usize {
         let run = &*self.first.run;
         let is_later = |place: &Option<Told>| place.is_some_and(|place| place.at > run.moment().0);
@@ -95,15 +93,16 @@ impl Session {
         later.unwrap_or_else(|| last().map_or(0, |last| last + 1))
     }
 
-    /// The moment at which each step of a story is told in the first run. None is told if the run is too long.
+    /// Returns the position of each story step in the first run. All positions are `None` if the run is too long to
+    /// narrate.
     #[must_use]
     pub fn moments_of(&self, story: &[Beat]) -> Vec<Option<Told>> {
         let run = &*self.first.run;
         if is_short(run) { told(story, self.scenario.start, run) } else { vec![None; story.len()] }
     }
 
-    /// The story with one of its steps moved to the moment on show, and the new index of that step. `None` if the
-    /// run is too long to be told.
+    /// Returns the story with the step at `index` moved to the playhead, and that step's new index. Returns `None`
+    /// if the run is too long to narrate.
     #[must_use]
     pub fn told_now(&self, place: usize) -> Option<(usize, Vec<Beat>)> {
         let mut scenario = (*self.first.scenario).clone();
@@ -115,9 +114,9 @@ impl Session {
         Some((place, scenario.story))
     }
 
-    /// Begins to check the story against its run, as `quorate verify` does; `None` while the run is being computed.
-    /// Each call of the result does a slice of the work, and the last one returns the mistakes. The steps are not
-    /// checked if the run is too long to be told.
+    /// Starts checking the story against its run, like `quorate verify`, or returns `None` while the run is being
+    /// computed. Each call of the returned closure does a slice of the work, and the last call returns the
+    /// problems. The steps are not checked if the run is too long to narrate.
     #[must_use]
     pub fn review(&self) -> Option<impl FnMut(&Self) -> Option<Troubles> + use<>> {
         if self.computing().is_some() {
@@ -146,7 +145,7 @@ impl Session {
         Some((task.goal()?, self.trial.as_ref()))
     }
 
-    /// The beat of the goal whose solution is being recorded.
+    /// Returns the story step index of the goal whose solution is being recorded.
     #[must_use]
     pub fn recorded(&self) -> Option<usize> {
         self.recorded_task().map(|task| task.beat)
@@ -156,7 +155,7 @@ impl Session {
         self.task.as_ref().filter(|task| task.aside.is_some())
     }
 
-    /// Starts to record the solution of a goal. Meanwhile the recording has undo and redo lists of its own.
+    /// Starts recording a goal's solution, with separate undo and redo stacks.
     pub(super) fn record(&mut self, beat: usize) {
         self.playback.playing = false;
         self.leave_goal();
@@ -164,7 +163,7 @@ impl Session {
         self.set_aside();
     }
 
-    /// Continues to record the solution of a goal of the lesson that the open scenario was made from.
+    /// Resumes recording the solution of a goal in the lesson from which the open scenario was derived.
     pub(super) fn record_on(&mut self, beat: usize) {
         let lesson = Lesson::new(Rc::clone(&self.opened), beat);
         if lesson.goal().is_some() && lesson.scenario.fixed_for_all(&self.scenario).is_none() {
@@ -174,15 +173,15 @@ impl Session {
         }
     }
 
-    /// Sets the undo and redo lists aside until the solution is kept or dropped.
+    /// Stashes the undo and redo stacks until the solution is saved or discarded.
     fn set_aside(&mut self) {
         if let Some(task) = &mut self.task {
             task.aside = Some((std::mem::take(&mut self.undo), std::mem::take(&mut self.redo)));
         }
     }
 
-    /// Stores the recorded changes as the goal's solution and restores the scenario. Readers may change what
-    /// it touches, and what the author has allowed beyond a solution.
+    /// Saves the recorded edits as the goal's solution and restores the scenario. Readers may then edit the fields
+    /// that the solution changes, and any others that the author has allowed.
     pub(super) fn keep_solution(&mut self) {
         let copy = Rc::clone(&self.scenario);
         let Some(Lesson { scenario, beat, .. }) = self.stop_recording() else { return };
@@ -195,7 +194,8 @@ impl Session {
         }
     }
 
-    /// Ends a recording: restores the scenario and the undo and redo lists from before it.
+    /// Stops recording a goal's solution, and restores the scenario and the undo and redo stacks from before the
+    /// recording.
     pub(super) fn stop_recording(&mut self) -> Option<Lesson> {
         let mut task = self.task.take_if(|task| task.aside.is_some())?;
         (self.undo, self.redo) = task.aside.take().unwrap_or_default();
@@ -204,7 +204,7 @@ impl Session {
         Some(task)
     }
 
-    /// Goes back to the first sentence and forgets all answers.
+    /// Returns to the first caption and clears all answers.
     pub(super) fn tell_afresh(&mut self) {
         self.playback.playing = false;
         self.leave_goal();
@@ -214,7 +214,7 @@ impl Session {
     }
 }
 
-/// A sentence about the most notable record of an event; `None` if there is nothing to say.
+/// Describes the most notable record of an event, or returns `None` if no record has a description.
 fn sentence(scenario: &Scenario, run: &dyn Cluster, event: u32, lang: Lang) -> Option<String> {
     let spoken = run.trace().event(event).iter().filter(|record| speaks(record));
     let said = spoken.max_by_key(|record| run.trace().notice(record, run.spec()))?;

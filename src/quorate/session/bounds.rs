@@ -1,4 +1,4 @@
-//! Clamps the values of an edit to the limits that documents have. Values within the limits are unchanged.
+//! Clamps edited values to the limits of the scenario format.
 
 use crate::model::{NodeSet, Span, SpanRange, Spec, Time};
 use crate::quorum::Rule;
@@ -13,7 +13,7 @@ use crate::sim::{
 };
 use std::sync::Arc;
 
-/// The shortest window of a fault, used if its end is before its start.
+/// The duration given to a fault that does not end after it starts.
 const WINDOW_LEAST: Span = Span::ms(1);
 
 /// Shortens a text to `most` characters in each language.
@@ -29,8 +29,8 @@ fn span(span: Span, least: Span, most: Span) -> Span {
     span.clamp(least, most)
 }
 
-/// Fits a change of weights to a scenario with the weights `own` and this many phases. Nodes that the change
-/// does not name keep their weight.
+/// Adapts a weight change to a scenario with the weights `own` and `phases` phases. Nodes that the change does not
+/// cover keep their weights.
 pub(super) fn change(change: &Change, own: &[u8], phases: usize) -> Change {
     let named = change.rule.weights();
     let rest = own.iter().skip(named.len());
@@ -53,8 +53,8 @@ fn moment(at: Time) -> Time {
     at.min(Time(DURATION_MAX.0))
 }
 
-/// Clamps the parameters of a distribution: times become whole µs, shapes get six decimals, and NaN is
-/// replaced.
+/// Clamps the parameters of a delay distribution. Times are rounded to whole µs, shape parameters are rounded to
+/// six decimals, and NaN is replaced.
 pub(super) fn delay(delay: &Delay) -> Delay {
     let most = DELAY_MAX.0;
     let us = |us: f64| if us.is_nan() { 0.0 } else { us.round().clamp(0.0, most as f64) };
@@ -105,7 +105,7 @@ pub(super) fn network(network: &Network) -> Network {
     }
 }
 
-/// Fits a client to a cluster of `nodes` nodes.
+/// Clamps a client's settings for a cluster of `nodes` nodes.
 pub(super) fn client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
     let reads = plan.reads.min(100);
     ClientPlan {
@@ -130,7 +130,7 @@ pub(super) fn client(plan: &ClientPlan, nodes: usize) -> ClientPlan {
     }
 }
 
-/// Restricts a fault to the existing nodes; `None` if nothing of it is left.
+/// Restricts a fault to the existing nodes, or returns `None` if it no longer applies.
 pub(super) fn fault(fault: &FaultSpec, nodes: usize) -> Option<FaultSpec> {
     let everyone = NodeSet::full(nodes);
     #[expect(clippy::wildcard_enum_match_arm, reason = "all single-node faults are handled alike")]
@@ -185,7 +185,7 @@ fn can_be(message: Which, nodes: usize, spec: &Spec) -> bool {
     }
 }
 
-/// Clamps an intervention; `None` if its node, timer or message cannot exist.
+/// Clamps a manual action, or returns `None` if its node, timer or message cannot exist.
 pub(super) fn hand(hand: &Intervention, nodes: usize, spec: &Spec) -> Option<Intervention> {
     if hand.message().is_some_and(|message| !can_be(message, nodes, spec)) {
         return None;

@@ -1,4 +1,4 @@
-//! Changes of the scenario, undo and redo.
+//! Applies edits to the session's scenario, and implements undo and redo.
 
 use super::edit::Now;
 use super::live::Live;
@@ -8,37 +8,38 @@ use crate::model::{COPIES, Time};
 use crate::scenario::Scenario;
 use std::rc::Rc;
 
-/// The length of the undo list.
+/// The maximum number of entries on the undo stack.
 pub(super) const UNDO_MAX: usize = 200;
 
-/// The most slices that are computed to find the names of messages that a document gives by number.
+/// The maximum number of slices to simulate when resolving a scenario's message numbers to message names.
 const NAMING_SLICES: u32 = 1_024;
 
-/// An entry of the undo list: a scenario, and the opened original that it belongs to.
+/// An entry on the undo or redo stack. It holds a scenario and the original from which it was derived.
 #[derive(Clone)]
 pub(super) struct State {
     pub(super) scenario: Rc<Scenario>,
     pub(super) opened: Rc<Scenario>,
-    /// If a goal's solution was being recorded: the goal's beat, and the scenario as changed so far.
+    /// The story step index of the goal whose solution the author was recording, if any, and the scenario with the
+    /// edits recorded so far.
     pub(super) tried: Option<(usize, Rc<Scenario>)>,
-    /// The side of a fork that this entry would change; `None`: both, or there is no fork.
+    /// Which of a forked scenario's two runs the edit changes, or `None` if it changes both or there is no fork.
     pub(super) side: Option<Side>,
     /// The position of the playhead, if the session was live.
     pub(super) live_at: Option<Time>,
 }
 
-/// What a change of the scenario touches, which decides what else happens in the session.
+/// The part of the scenario that an edit affects. It determines how the session reacts to the edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scope {
-    /// Only what is said about the run.
+    /// Only the text, story or claims change, and the run stays the same.
     Words,
-    /// The run.
+    /// Any part of the run may change.
     Run,
-    /// The run, by one parameter. The playhead goes to the moment that shows the effect.
+    /// One parameter changes. The playhead moves to a time that shows the effect.
     Parameter,
-    /// The run from the moment on show.
+    /// The run changes from the playhead on.
     Now,
-    /// The nodes or the code that they run, so that interventions may no longer fit.
+    /// The nodes or their code change, which may invalidate manual actions.
     Actors,
 }
 
@@ -77,8 +78,8 @@ impl Session {
         self.selection = Selection::Fault(fork::faults(&self.scenario, self.focus).len().saturating_sub(1));
     }
 
-    /// Changes the scenario into what `make` makes of it, unless a recording, a goal or the session rules that out.
-    /// Returns whether it did.
+    /// Replaces the scenario with the result of `make`, unless a recording, a goal or the session's restrictions
+    /// forbid the edit. Returns whether the scenario changed.
     pub(super) fn edit_by(
         &mut self,
         scope: Scope,
@@ -90,11 +91,11 @@ impl Session {
             return false;
         }
         if scope == Scope::Words {
-            // An edit of words is meant for the lesson, not for the reader's attempt at a goal.
+            // A text edit applies to the lesson, not to the reader's attempt at a goal.
             self.leave_goal();
         }
         self.update_duration();
-        // An edit of words does not change the run, so messages keep their numbers.
+        // A text edit does not change the run, so message numbers stay valid.
         let named = if scope == Scope::Words { None } else { self.with_names() };
         let before = named.as_ref().unwrap_or(&self.scenario);
         let until_now = self.live.as_ref().map(|live| live.until_now(before));
@@ -146,8 +147,8 @@ impl Session {
         true
     }
 
-    /// The edit that restores the number of copies from when votes last decided: a quorum system has raised it
-    /// to one on each node. `None` if the protocol has no such setting, or votes never decided.
+    /// Returns the edit that restores the number of copies from before a quorum system raised it to one per node.
+    /// Returns `None` if the protocol has no such setting, or the scenario has always had a quorum system.
     fn copies_with_votes(&self) -> Option<Edit> {
         let earlier = self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.opened, &self.opened));
         let mut sides = earlier.map(|state| &state.scenario).chain([&self.opened]).map(|scenario| {
@@ -159,9 +160,9 @@ impl Session {
         Some(Edit::Setting(COPIES, settings.get(COPIES)?))
     }
 
-    /// The time for an intervention that is made now: after everything on show. Faults come first among the
-    /// events of a microsecond, so if something has already happened at this time, the intervention gets the
-    /// next one.
+    /// Returns the time at which an action made now takes effect, which is after all displayed events. Faults are
+    /// ordered first within a microsecond, so the next microsecond is used if any event has already happened in
+    /// this one.
     fn present(&self) -> Time {
         let at = self.frame().at;
         if self.is_selection_due() {
@@ -171,8 +172,8 @@ impl Session {
         self.within(next)
     }
 
-    /// The scenario with numbered messages replaced by named ones; `None` if there are none. A change could
-    /// make a number mean another message.
+    /// Returns the scenario with message numbers replaced by message names, or `None` if it uses no numbers. After
+    /// an edit, a number could refer to a different message.
     pub(super) fn with_names(&mut self) -> Option<Scenario> {
         if self.labs().any(Lab::has_numbers) {
             self.compute_at_once(NAMING_SLICES);
@@ -197,7 +198,8 @@ impl Session {
         self.change_by(Scope::Run, scenario, gesture);
     }
 
-    /// Brings back a scenario without preparing a comparison, so that the page's first part needs no code to compare runs.
+    /// Restores a scenario without preparing a comparison, so that the initial wasm download does not need the
+    /// comparison code.
     pub(super) fn restore(&mut self, scenario: Rc<Scenario>) {
         self.return_if_opened(&scenario);
         self.gesture = None;
@@ -205,7 +207,7 @@ impl Session {
         self.show(scenario);
     }
 
-    /// Goes back to where the reader was, if this is the opened scenario again.
+    /// Moves the playhead back to its position before the edits, if `scenario` is the original.
     fn return_if_opened(&mut self, scenario: &Rc<Scenario>) {
         if let Some(at) = self.left_at.take_if(|_| Rc::ptr_eq(scenario, &self.opened)) {
             self.playback.wanted = at;
@@ -239,7 +241,7 @@ impl Session {
         self.redo.clear();
     }
 
-    /// Puts the present scenario on the undo list and clears the redo list.
+    /// Pushes the current scenario onto the undo stack and clears the redo stack.
     pub(super) fn remember(&mut self) {
         self.redo.clear();
         self.undo.push(self.state());
@@ -272,7 +274,7 @@ impl Session {
             is_try || Rc::ptr_eq(&task.scenario, &scenario)
         };
         if self.task.as_ref().is_some_and(|task| !is_way(task)) {
-            // The scenario that comes back is not an attempt at the goal.
+            // The restored scenario is not an attempt at the goal.
             self.task = None;
         }
         if self.what_changed().is_none() {
@@ -281,7 +283,7 @@ impl Session {
         self.expect_edit(self.left_at.is_some() && self.headline_moment() == Some(self.playback.wanted));
         if Rc::ptr_eq(&opened, &self.opened) {
             if let Some((live, at)) = self.live.as_mut().filter(|live| live.baseline.is_none()).zip(live_at) {
-                // Undoing a fresh start returns to the actions that were dropped.
+                // Undoing a restart of a live run moves the playhead past the restored actions.
                 live.reached = if back { at.max(self.playback.wanted) } else { at };
                 self.playback.wanted = live.reached;
             }
@@ -296,7 +298,7 @@ impl Session {
         }
     }
 
-    /// Replaces the scenario by a changed version and stays at the same moment.
+    /// Replaces the scenario with an edited version, and keeps the playhead where it is.
     pub(super) fn show(&mut self, scenario: Rc<Scenario>) {
         self.selection = self.selection.carried(&self.scenario, &scenario, self.focus);
         self.scenario = scenario;
@@ -304,7 +306,7 @@ impl Session {
         self.recompute(true);
     }
 
-    /// Replaces the scenario by another one. The old run is not shown any longer.
+    /// Switches to an unrelated scenario and stops displaying the old run.
     fn take(&mut self, (scenario, opened): (Rc<Scenario>, Rc<Scenario>), at: Time, is_live: bool) {
         if is_live != self.is_live() {
             self.playback.speed = super::Speed::Auto;
@@ -320,7 +322,7 @@ impl Session {
         self.recompute(false);
     }
 
-    /// Performs [`Action::Open`](super::Action::Open), without the code of the other actions.
+    /// Performs [`Action::Open`](super::Action::Open) without linking the code for the other actions.
     #[doc(hidden)]
     pub fn open(&mut self, scenario: Scenario, at: Option<Time>) {
         self.open_as(scenario, at, false);

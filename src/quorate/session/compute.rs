@@ -7,45 +7,49 @@ use crate::scenario::Scenario;
 use crate::sim::{Moment, Progress};
 use crate::tell::here;
 
-/// The most slices that are computed at once after a change, enough for most runs.
+/// The maximum number of simulation slices (short units of work) computed synchronously after an edit. It is enough
+/// for most runs.
 pub(super) const FIRST_SLICES: u32 = 256;
 
-/// The time for computing runs during an action, in ms. Events differ a hundredfold in cost, so a count is not enough.
+/// The time budget for simulating synchronously during a user action, in ms. A slice limit is not enough, because
+/// the cost of events varies a hundredfold.
 const AT_ONCE_MS: f64 = 24.0;
 
 /// Reads the wall clock, in ms.
 pub type Clock = fn() -> f64;
 
-/// A clock that sets no limit.
+/// A clock that never advances, so that time budgets never run out.
 pub(super) const STOPPED: Clock = || 0.0;
 
-/// A function that says whether the computation that begins now may go on.
+/// Starts the time budget for synchronous work. The returned closure reports whether any time is left.
 pub(super) fn at_once(clock: Clock) -> impl Fn() -> bool {
     let start = clock();
     move || clock() - start < AT_ONCE_MS
 }
 
-/// A session that is being opened, with a clock.
+/// Opens a session incrementally, so that the first slices of its run do not block the page.
 pub struct Starting {
     session: Session,
     slices: u32,
 }
 
 impl Starting {
-    /// Begins what [`Session::new`] does. The session uses the clock to keep its actions short.
+    /// Starts an incremental version of [`Session::new`]. The session uses `clock` to limit the time spent in each
+    /// action.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
         Self { session: Session::blank(scenario, at, clock, false), slices: 0 }
     }
 
-    /// The same for a session whose run grows with the playhead.
+    /// Like `new`, but for a live session, whose run is extended as the playhead advances.
     #[doc(hidden)]
     #[must_use]
     pub fn live(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
         Self { session: Session::blank(scenario.into_live(), at, clock, true), slices: 0 }
     }
 
-    /// Computes one of the first slices, and returns whether there was one left.
+    /// Simulates the next slice of the session's runs. Returns `false` if the runs are complete or the limit on
+    /// initial slices is reached.
     pub fn advance(&mut self) -> bool {
         let is_left = self.slices < FIRST_SLICES && self.session.computing().is_some();
         if is_left {
@@ -56,7 +60,7 @@ impl Starting {
         is_left
     }
 
-    /// Computes what else fits into this task, and begins to tell the run.
+    /// Computes more slices within the time budget, starts the narration and returns the session.
     #[must_use]
     pub fn finish(mut self) -> Session {
         let in_time = at_once(self.session.clock);
@@ -74,14 +78,14 @@ impl Session {
         }
     }
 
-    /// Whether there is anything to compute, to replay or to answer.
+    /// Returns whether any simulation, seek, comparison, deferred action or explanation is pending.
     pub(super) fn has_work(&self) -> bool {
         let is_due = self.heading.is_some() || !self.later.is_empty() || self.question.is_some();
         is_due || self.comparisons.has_work() || self.computing().is_some()
     }
 
-    /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
-    /// that, or somebody goes to another moment.
+    /// Runs `action` now, or as soon as the runs are computed. The action is discarded if the scenario changes or
+    /// the user seeks before then.
     pub(super) fn when_computed(&mut self, action: impl FnOnce(&mut Self) + 'static) {
         if self.computing().is_some() || !self.later.is_empty() {
             self.later.push(Box::new(action))
@@ -129,7 +133,7 @@ impl Session {
             self.changed = Changed { moment: true, run: true, progress: true };
             self.go(Moment::Time(wanted));
             if !self.reaches(wanted) {
-                // Until the other lab has caught up, the wanted moment stays as it was.
+                // Keep the target time until the other run has caught up.
                 self.playback.wanted = wanted;
             }
             self.tell_anew();
@@ -145,9 +149,9 @@ impl Session {
         }
     }
 
-    /// Starts to compute the runs of the present scenario, to be shown at the wanted moment. A short run is
-    /// there at once. During a long one the old run stays on show, if `may_stay` and it has the same protocol
-    /// and size. A run that did not change is kept.
+    /// Starts computing the current scenario's runs, to be displayed at the target time. A short run is ready
+    /// immediately. If `keep_old_run` is set, an unchanged run is reused, and an old run with the same protocol and
+    /// cluster size stays displayed until the new one is ready.
     pub(super) fn recompute(&mut self, may_stay: bool) {
         self.update_state_editor();
         let live = self.live.as_mut().map(|live| live.restart(&self.scenario, self.playback.wanted));
@@ -188,7 +192,7 @@ impl Session {
         }
     }
 
-    /// Computes up to `most` slices of each run, as far as there is time during an action.
+    /// Computes up to `most` slices of each run, within the time budget of a user action.
     pub(super) fn compute_at_once(&mut self, most: u32) {
         let in_time = at_once(self.clock);
         for side in [Side::First, Side::Second] {
@@ -200,36 +204,38 @@ impl Session {
         }
     }
 
-    /// Computes the same run again, and stays at the same event.
+    /// Recomputes the run with newly loaded property checks, and keeps the playhead at the same event.
     pub(super) fn check(&mut self) {
         let (here, wanted) = (here(self.run()), self.playback.wanted);
         // The run is the same, so the answer to the last question still applies.
         let asked = (self.selection, self.why.take(), self.question);
-        // The picture would go back for a moment if the clock cut this short. Only the first lesson is checked late.
+        // Disable the time budget, because the diagram would briefly jump back if it ran out. Only the first lesson
+        // gets its checks late.
         let clock = std::mem::replace(&mut self.clock, STOPPED);
         self.comparisons.clear();
         self.recompute(false);
         self.compare(&mut || true);
         self.clock = clock;
         (self.selection, self.why, self.question) = asked;
-        // A change that was still being computed has been answered meanwhile, at a moment of its own.
+        // If a pending edit has just been evaluated, it has moved the playhead, so do not restore the old position.
         if !self.is_awaited() && self.playback.wanted == wanted {
             self.go(here);
             self.tell_anew();
         }
     }
 
-    /// Whether every run on show is computed beyond a moment, or has come to its end.
+    /// Returns whether every displayed run is finished or computed beyond `at`.
     fn reaches(&self, at: Time) -> bool {
         self.labs().all(|lab| lab.progress != Progress::Running || lab.run.computed() > at)
     }
 
-    /// The time up to which all runs on show are computed.
+    /// Returns the time up to which all displayed runs are computed.
     pub(super) fn limit(&self) -> Time {
         self.labs().map(|lab| lab.run.computed()).min().unwrap_or(Time(0))
     }
 
-    /// Whether the wanted moment is later than the one on show because it is still being computed, or far away.
+    /// Returns whether the playhead has yet to reach its target, because the run is still being computed or a long
+    /// seek is in progress.
     #[must_use]
     pub fn is_awaited(&self) -> bool {
         let is_later = self.labs().any(|lab| self.playback.wanted > lab.frame.at);

@@ -1,5 +1,5 @@
-//! Changes of a scenario. The result is always valid: values are clamped to their limits, and an edit of
-//! something that does not exist has no effect.
+//! Edits to a scenario. The result is always valid, because values are clamped to their limits and an edit to a
+//! nonexistent item has no effect.
 
 use super::fitting::changed;
 use super::nodes::{drop_claims, set_nodes};
@@ -18,46 +18,47 @@ use crate::sim::{
 };
 use std::collections::BTreeSet;
 
-/// A change of a scenario.
+/// An edit to a scenario.
 #[derive(Clone, Debug)]
 pub enum Edit {
-    /// Another protocol under the same conditions, with its own settings and majorities. Interventions and
-    /// claims are dropped, as they were about the old protocol.
+    /// Switches to another protocol under the same conditions, with its default settings and thresholds. Manual
+    /// actions and claims are removed, because they refer to the old protocol.
     Protocol(&'static Entry),
-    /// A protocol beside the first, under the same conditions; `None` removes it.
+    /// Sets a second protocol to run side by side under the same conditions. `None` removes it.
     Beside(Option<&'static Entry>),
-    /// Puts the open scenario beside itself, with weights, faults and settings of its own.
+    /// Adds a side-by-side copy of the scenario, with independent weights, faults and settings.
     Fork,
-    /// The name of the fork.
+    /// Renames the fork.
     ForkName(String),
-    /// The number of nodes. Thresholds become the usual ones, and whatever mentions only removed nodes is
-    /// dropped.
+    /// Sets the number of nodes. Thresholds are reset to their defaults, and anything that refers only to removed
+    /// nodes is deleted.
     Nodes(usize),
-    /// The weight of a node.
+    /// Sets a node's weight.
     Weight(NodeId, u8),
-    /// The threshold of a phase.
+    /// Sets the quorum threshold of a phase.
     Threshold(usize, u32),
-    /// Sets every threshold to the smallest majority of the total weight; where liars are tolerated, to just over two thirds.
+    /// Sets every threshold to the smallest majority of the total weight, or to just over two thirds for a
+    /// Byzantine fault-tolerant protocol.
     Majorities,
-    /// The quorums of all phases; `None`: votes decide them.
+    /// Sets an explicit quorum system for all phases. With `None`, the weights and thresholds define the quorums.
     Quorums(Option<Quorums>),
-    /// A setting of the protocol, by its id.
+    /// Changes the protocol setting with this ID.
     Setting(&'static str, SettingValue),
-    /// A flaw of the protocol, by its id, switched on or off.
+    /// Enables or disables the flaw with this ID.
     Flaw(&'static str, bool),
-    /// The delay, loss, duplication and order of messages.
+    /// Sets the delay, loss, duplication and ordering of messages.
     Network(Network),
-    /// The time of a write to disk.
+    /// Sets the latency of a disk write.
     Disk(Delay),
-    /// All clients.
+    /// Replaces all clients.
     Clients(Vec<ClientPlan>),
-    /// The seed of the random numbers.
+    /// Sets the random seed.
     Seed(u64),
-    /// The length of the run.
+    /// Sets the duration of the run.
     Duration(Span),
     /// Adds a fault.
     AddFault(Fault),
-    /// Adds some random faults between now and a calm last quarter of the run.
+    /// Adds random faults after the playhead, leaving the last quarter of the run for recovery.
     Storm,
     /// Replaces the fault at this index, after it was moved, resized or changed.
     SetFault(usize, Fault),
@@ -65,7 +66,7 @@ pub enum Edit {
     EnableFault(usize, bool),
     /// Removes the fault at this index.
     RemoveFault(usize),
-    /// Adds a fault that begins now and has this duration, or that lasts [`Edit::FOR_GOOD`].
+    /// Adds a fault that starts at the playhead and has this duration. [`Edit::FOR_GOOD`] makes it permanent.
     Break(FaultKind, Span),
     /// Crashes a node now.
     Crash(NodeId),
@@ -77,39 +78,39 @@ pub enum Edit {
     Pause(NodeId),
     /// Adds a change of weights and thresholds during the run.
     AddChange(Change),
-    /// Replaces the change at this index.
+    /// Replaces the weight change at this index.
     SetChange(usize, Change),
-    /// Removes the change at this index.
+    /// Removes the weight change at this index.
     RemoveChange(usize),
-    /// Adds an intervention on a message or a node.
+    /// Adds a manual action on a message or a node.
     Intervene(Intervention),
-    /// Intervenes on a message now.
+    /// Applies a manual action to a message at the playhead.
     Touch(MessageName, Touch),
-    /// Removes the intervention at this index.
+    /// Removes the manual action at this index.
     RemoveIntervention(usize),
-    /// Has a client read a key through a node now.
+    /// Sends a client read to a node at the playhead.
     Read(NodeId, Key),
-    /// Has a client write through a node now: this value, or with `None` the next unused one.
+    /// Sends a client write to a node at the playhead. With `None`, it writes the next unused value.
     Write(NodeId, Key, Option<Value>),
-    /// Fires a timer of a node now, by the timer's code.
+    /// Fires a node's timer, identified by its code, at the playhead.
     Timeout(NodeId, u8),
-    /// Postpones a timer of a node by this long, by the timer's code.
+    /// Postpones a node's timer, identified by its code, by the given duration.
     PutOff(NodeId, u8, Span),
-    /// Whether timeouts happen only when triggered by hand.
+    /// Sets whether timers fire only when triggered manually.
     TimersByHand(bool),
-    /// The title.
+    /// Sets the title.
     Title(Words),
-    /// The text: what to look at.
+    /// Sets the description, which tells the reader what to look for.
     Text(Words),
-    /// The claims about the run.
+    /// Replaces the claims about the run.
     Claims(Vec<Claim>),
-    /// The story.
+    /// Replaces the story.
     Story(Vec<Beat>),
-    /// The scenario in which the lesson continues.
+    /// Sets the scenario with which the lesson continues.
     Next(String),
 }
 
-/// An intervention on a message in flight.
+/// A manual action on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Touch {
     /// The message is lost.
@@ -118,11 +119,11 @@ pub enum Touch {
     Deliver,
     /// The message is held until it is released.
     Hold,
-    /// A held message continues.
+    /// Releases a message that was held, so that it can be delivered.
     Release,
-    /// The message takes this much longer.
+    /// Delays the message by this additional time.
     Delay(Span),
-    /// A copy arrives this much later.
+    /// Delivers a duplicate of the message this long after the original.
     Duplicate(Span),
 }
 
@@ -131,12 +132,11 @@ impl Touch {
     pub const BY: Span = Span::ms(50);
 }
 
-/// The moment on show, at which an edit takes effect.
+/// The state at the playhead, where an edit takes effect.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Now<'a> {
-    /// The time of the effect: after everything on show.
+    /// The time at which the edit takes effect, which is after all displayed events.
     pub(super) at: Time,
-    /// The messages in flight.
     pub(super) flights: &'a [Flight],
 }
 
@@ -146,7 +146,7 @@ impl Edit {
     /// The duration of a fault that has no end.
     pub const FOR_GOOD: Span = Span(u64::MAX);
 
-    /// Whether the edit takes effect at the moment on show, and not in the whole run.
+    /// Returns whether the edit takes effect at the playhead instead of throughout the run.
     pub(super) const fn is_done_now(&self) -> bool {
         matches!(
             self,
@@ -163,15 +163,15 @@ impl Edit {
         )
     }
 
-    /// Whether the edit changes only what is said about the scenario, not its run.
+    /// Returns whether the edit changes only the scenario's text, story or claims, and leaves the run unchanged.
     pub(super) const fn is_of_words(&self) -> bool {
         matches!(self, Self::Title(_) | Self::Text(_) | Self::Claims(_) | Self::Story(_) | Self::Next(_))
     }
 
-    /// The scenario with this edit applied; `None` if nothing changes, or if the document would become too
-    /// large.
+    /// Returns the scenario with this edit applied, or `None` if nothing changes or the scenario file would become
+    /// too large.
     ///
-    /// Settings and interventions are changed in the protocol on the given `side`.
+    /// Edits to settings and manual actions apply to the protocol on the given `side`.
     pub(super) fn made(&self, before: &Scenario, side: Side, now: &Now<'_>) -> Option<Scenario> {
         let of_both = matches!(
             self,
@@ -192,7 +192,7 @@ impl Edit {
         self.apply(&mut scenario.clone(), &Now { at: Time(0), flights: &[] })
     }
 
-    /// Applies the edit; false if it changes nothing.
+    /// Applies the edit, and returns whether it changed anything.
     fn apply(&self, scenario: &mut Scenario, now: &Now<'_>) -> bool {
         let Now { at, flights } = *now;
         match self {
@@ -340,7 +340,7 @@ impl Edit {
     }
 }
 
-/// The latest messages in flight from a node: all those that it sent at the same, last time.
+/// Returns the in-flight messages from `node` that share the latest send time.
 pub(super) fn sent_last(flights: &[Flight], node: NodeId) -> impl Iterator<Item = MessageName> {
     let own = flights.iter().filter(move |flight| flight.from == node);
     let last = own.clone().map(|flight| flight.sent).max();
@@ -384,8 +384,8 @@ fn set_majorities(scenario: &mut Scenario) -> bool {
     replace(&mut scenario.thresholds, thresholds)
 }
 
-/// Sets the quorums, if they are possible. A protocol that keeps copies on some nodes only then keeps one on
-/// each node.
+/// Sets the quorum system, if it is valid. A protocol that stores copies on only some nodes is changed to store a
+/// copy on every node.
 fn set_quorums(scenario: &mut Scenario, quorums: Option<&Quorums>) -> bool {
     let mut changed = Scenario { quorums: quorums.cloned(), ..scenario.clone() };
     if quorums.is_some() && matches!(changed.settings.get(COPIES), Some(SettingValue::Number(_))) {
@@ -408,7 +408,7 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     let (second, lies) = (scenario.second(), std::mem::take(&mut scenario.lies));
     let mut other = scenario.under(entry);
     if entry.takes_logs && entry.state.is_some() {
-        // Its editor says what is wrong with logs that it cannot start from.
+        // Keep the logs even if they are invalid for the new protocol, because the state editor explains the problem.
         other.logs.clone_from(&scenario.logs);
     }
     *scenario = Scenario { network, lies, ..other };
@@ -469,11 +469,10 @@ fn add_fault(scenario: &mut Scenario, fault: &FaultSpec) -> bool {
     room
 }
 
-/// The number of faults in a storm.
+/// The number of faults that `Edit::Storm` adds.
 const STORM: usize = 10;
 
-/// The faults depend only on the seed and the moment, so the same storm comes again unless one of them
-/// changes.
+/// Adds random faults after `now`. The same seed and time produce the same faults.
 fn add_storm(scenario: &mut Scenario, now: Time) -> bool {
     let end = scenario.duration.0;
     let calm = Time(now.0.max(end.saturating_sub(end / 4)));
@@ -484,7 +483,7 @@ fn add_storm(scenario: &mut Scenario, now: Time) -> bool {
     scenario.faults.len() > before
 }
 
-/// Ends every window that keeps a node down or paused at `now`, and removes one that would begin at `now`.
+/// Ends every crash or pause of `node` that is active at `now`. A fault that starts exactly at `now` is removed.
 fn recover(scenario: &mut Scenario, node: NodeId, now: Time) -> bool {
     let mut changed = false;
     scenario.edit_faults(|faults| {
@@ -510,10 +509,9 @@ fn intervene(scenario: &mut Scenario, hand: &Intervention) -> bool {
     room
 }
 
-/// A value that no client and no earlier proposal writes: from `z` down, then on from `aa`.
+/// Returns a value that no client or earlier manual request writes. It counts down from `z`, and then up from `aa`.
 ///
-/// Values are divided among the writers: of every `clients + 1` consecutive values, each client uses one, and
-/// the last is left for proposals by hand.
+/// Of every `clients + 1` consecutive values, each client uses one, and the last is reserved for manual requests.
 fn fresh_value(scenario: &Scenario) -> Value {
     let used: BTreeSet<Value> = scenario
         .interventions
@@ -531,7 +529,8 @@ fn fresh_value(scenario: &Scenario) -> Value {
         .collect();
     let clients = scenario.clients.len() as u32;
     if scenario.consecutive_values {
-        // It follows the clients' values if these end, and otherwise begins at “zaa”, which they do not reach in a sandbox.
+        // Continue after the clients' values if they have request limits. Otherwise, start at “zaa”, which clients
+        // do not reach in the sandbox.
         let requests = scenario.clients.iter().try_fold(0, |most: u32, client| Some(most.max(client.limit?)));
         let first = requests
             .and_then(|requests| requests.checked_mul(clients))

@@ -1,11 +1,12 @@
-//! Makes a change in one side of a scenario, and fits the rest of the scenario to it.
+//! Applies an edit to one of a scenario's two side-by-side runs, and updates the rest of the scenario to stay
+//! consistent.
 
 use super::Side;
 use crate::model::late::{Functions, Late};
 use crate::scenario::{DOCUMENT_MAX, Scenario, Words, to_json};
 use crate::survive::Cluster;
 
-/// The code for real clusters, which an embedded story does without.
+/// Lazily loaded functions for real clusters, which an embedded story does not need.
 struct Clusters {
     is_answered_in: fn(&serde_json::Value, &Scenario) -> bool,
 }
@@ -24,13 +25,13 @@ fn clusters() -> Option<&'static Clusters> {
     if cfg!(feature = "story") { CLUSTERS.get() } else { Some(Clusters::TABLE) }
 }
 
-/// Lets the runs of real clusters be edited in a page that is split into parts.
+/// Registers the functions for editing runs of real clusters, in a build whose wasm is split into parts.
 pub fn fill() {
     CLUSTERS.fill();
 }
 
-/// The scenario after `apply` has changed the protocol on a side, or the whole. `None` if `apply` returns that nothing
-/// has changed, or if the document would become too large.
+/// Calls `apply` on one side of the scenario, or on all of it if `side` is `None`, and returns the reconciled
+/// result. Returns `None` if `apply` reports no change or the scenario file would become too large.
 pub(super) fn changed(
     before: &Scenario,
     side: Option<Side>,
@@ -47,17 +48,17 @@ pub(super) fn changed(
     if !is_second && !scenario.models_as(before) {
         scenario.cluster = None;
     }
-    // The answer for a row of a cluster's table is not true of another run.
+    // A description generated for a row of the cluster's table does not apply to the edited run.
     if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
         && (scenario.cluster.is_none() || scenario.fault_specs() != before.fault_specs())
         && clusters().is_some_and(|late| (late.is_answered_in)(cluster, before))
     {
         scenario.text = Words::default();
     }
-    // The protocol beside it has the same weights, and may have quorums too.
+    // The second protocol shares the weights, and may also have a quorum system.
     let has_quorums = scenario.beside.as_ref().is_some_and(|beside| beside.quorums.is_some());
     let other = if has_quorums { scenario.swapped() } else { None };
-    // Votes decide again where the quorums no longer can.
+    // Fall back to weighted votes if the quorum system is no longer valid.
     let differs = || scenario.settings != before.settings || scenario.rule() != before.rule();
     if scenario.quorums.is_some() && differs() && scenario.no_quorums().is_some() {
         scenario.quorums = None;
@@ -75,11 +76,11 @@ pub(super) fn changed(
         scenario = Scenario { id, title, text, start, story, stagings, sweep, ..scenario };
     }
     if !scenario.story.is_empty() && !is_of_words {
-        // A beat that no longer fits would make the document unreadable.
+        // A story step that no longer fits would make the scenario file invalid.
         scenario.story = scenario.fitting(&scenario.story);
     }
     let length = |scenario: &Scenario| to_json(scenario).len();
     let after = length(&scenario);
-    // A document that is too large already may still become smaller.
+    // Allow an edit that shrinks a scenario that is already too large.
     (after <= DOCUMENT_MAX || after < length(before)).then_some(scenario)
 }

@@ -1,7 +1,7 @@
-//! Keeps the two sides of a fork apart: undo on one side never takes back a change of the other.
+//! Per-side undo for a forked scenario. Undoing on one side never reverts an edit to the other side.
 //!
-//! Both sides share one undo list. A change of one side alone is independent of the changes of the other, so
-//! it can be moved past them to the end of the list. A change of both, such as another seed, cannot.
+//! Both sides share one undo stack. An edit to one side is independent of edits to the other, so it can be moved
+//! past them to the top of the stack. An edit to both sides, such as a new seed, cannot be moved.
 
 use super::changes::State;
 use super::{Session, Side};
@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 use crate::sim::FaultSpec;
 use std::rc::Rc;
 
-/// The faults of one side.
+/// Returns the planned faults of one of the two side-by-side runs. They differ only if the scenario is forked.
 pub(super) fn faults(scenario: &Scenario, side: Side) -> Vec<FaultSpec> {
     if side == Side::Second && scenario.fork().is_some() {
         scenario.fork_fault_specs()
@@ -28,13 +28,13 @@ pub(super) fn changed_side(before: &Scenario, after: &Scenario) -> Option<Side> 
 }
 
 impl Session {
-    /// The entry of the undo list that undo would take back on the side with the focus.
+    /// Returns the index of the undo entry that applies next to the focused side.
     pub(super) fn undoable(&self) -> Option<usize> {
         let place = self.undo.iter().rposition(|state| state.side.is_none_or(|side| side == self.focus))?;
         (place + 1 == self.undo.len() || self.undo[place].side.is_some()).then_some(place)
     }
 
-    /// Takes that entry from the undo list, and returns the state without its change.
+    /// Removes the focused side's next undo entry, and returns the state with that edit reverted.
     pub(super) fn take_undoable(&mut self) -> Option<State> {
         let place = self.undoable()?;
         let mut state = self.undo.remove(place);

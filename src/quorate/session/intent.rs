@@ -1,4 +1,4 @@
-//! The one door into a session: everything that a person does is an [`Intent`].
+//! The entry point for changing a session. Every user request is an [`Intent`].
 
 use super::{Action, Arrange, Session};
 use crate::model::{Manner, NodeId};
@@ -6,52 +6,56 @@ use crate::scenario::{Deviation, Parameter, Refusal};
 use crate::sim::{FaultType, Intervention};
 use crate::survive::Cluster;
 
-/// Something that a person asks of a session. Unlike [`Action`] and [`Edit`](super::Edit), it can gain variants.
+/// A user's request to a session. Unlike [`Action`] and [`Edit`](super::Edit), this enum can gain variants.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum Intent {
     /// Carries out an action.
     Act(Action),
-    /// Names a node; an empty name takes its own away. The run stays the same, and so does what is said about it.
+    /// Renames a node. An empty name restores the default. The run and its description are unaffected.
     Rename(NodeId, String),
-    /// Changes sites, duties or liars. If the run is the model of a real cluster, the cluster's sites change too.
+    /// Changes the sites, node config or Byzantine nodes. If the run models a real cluster, the cluster's sites
+    /// change too.
     Arrange(Arrange),
-    /// Stops a node cleanly, now and for good.
+    /// Shuts a node down cleanly and permanently at the playhead.
     StopCleanly(NodeId),
-    /// Crashes a node in a manner, or pauses its agent, now and for good.
+    /// Permanently crashes a node, or pauses its failover agent, at the playhead. The second field selects how the
+    /// node fails.
     Fail(NodeId, Manner),
-    /// Opens the run of another cluster. It shows the same losses as the open one, if its table has that row.
+    /// Opens a run that models another real cluster. It simulates the same failures as the current run, if the new
+    /// cluster's failure table includes them.
     SetCluster(Box<Cluster>),
-    /// Gives the nodes of the run with the focus another source, and runs it to the same moment. Changes in a row are
-    /// undone together.
+    /// Replaces the focused run's script and reruns it up to the playhead. Consecutive script edits are undone
+    /// together.
     SetScript(String),
-    /// Moves an intervention along the timeline. Of a delay, a copy or a hold, the end moves. A drop goes to the nearest
-    /// message of the same kind on the same link.
+    /// Moves a manual action along the timeline. For a delay, duplicate or hold, its end moves. A drop moves to the
+    /// nearest message of the same type on the same link.
     MoveIntervention {
-        /// Its index.
+        /// The index of the manual action.
         place: usize,
-        /// The intervention as it was when the move began.
+        /// The manual action as it was when the move began.
         hand: Intervention,
-        /// The distance in µs; back if negative.
+        /// The offset in µs. A negative offset moves the action earlier.
         by: i64,
-        /// Whether a drop goes to the next such message in that direction instead.
+        /// Whether a manual message drop moves to the next matching message in the direction of `by`, regardless of
+        /// the distance.
         is_step: bool,
         /// Moves with the same gesture number are undone together.
         gesture: u32,
     },
-    /// Sets a time of a fault, a weight, a threshold or a setting. Unlike with [`Edit::Weight`](super::Edit::Weight), a majority
-    /// follows the weights, unless it is pinned or a goal is being tried.
+    /// Sets a fault time, weight, threshold or setting. Unlike with [`Edit::Weight`](super::Edit::Weight), a
+    /// majority threshold is recomputed from the weights, unless it is pinned or the reader is attempting a goal.
     Set {
-        /// What is set.
+        /// The parameter to set.
         parameter: Parameter,
-        /// Its value, which is limited to those that it can have.
+        /// The new value, which is clamped to the parameter's range.
         value: u64,
         /// Changes with the same gesture number are undone together.
         gesture: Option<u32>,
     },
-    /// Gives each phase its usual threshold, which follows the weights from then on.
+    /// Resets each phase's quorum threshold to its default, which is then recomputed whenever the weights change.
     Unpin,
-    /// Takes back one edit, and keeps the others.
+    /// Reverts one edit and keeps the others.
     #[doc(hidden)]
     Revert(Deviation),
     /// Goes to the last step of the story as soon as the run is computed, even past unanswered questions.
@@ -66,11 +70,11 @@ pub enum Intent {
 }
 
 impl Session {
-    /// Carries out an intent. A change that a recording, a goal or [`Self::allow`] rules out is no error: nothing
-    /// changes, and [`Self::take_fixed`] names the field.
+    /// Performs an intent. It is not an error if a recording, a goal or [`Self::allow`] forbids the change. In that
+    /// case, nothing changes and [`Self::take_fixed`] returns the locked field.
     ///
     /// # Errors
-    /// If a name, a cluster or a source is not one that a document could have.
+    /// If a name, cluster or script would be invalid in a scenario file.
     pub fn perform(&mut self, intent: Intent) -> Result<(), Refusal> {
         if let Intent::SetCluster(cluster) = &intent {
             self.open_cluster(cluster)
@@ -90,7 +94,7 @@ impl Session {
     /// not loaded them.
     ///
     /// # Errors
-    /// If a name is not one that a document could have.
+    /// If a name would be invalid in a scenario file.
     #[doc(hidden)]
     pub fn perform_built_in(&mut self, intent: Intent) -> Result<(), Refusal> {
         match intent {
@@ -122,7 +126,7 @@ impl Session {
     /// Performs [`Intent::Rename`].
     ///
     /// # Errors
-    /// If the name is not one that a document could have.
+    /// If the node name is invalid.
     pub fn rename(&mut self, node: NodeId, name: &str) -> Result<(), Refusal> {
         self.perform(Intent::Rename(node, name.to_owned()))
     }
@@ -130,7 +134,7 @@ impl Session {
     /// Performs [`Intent::Arrange`].
     ///
     /// # Errors
-    /// If a name is not one that a site could have.
+    /// If a site name is invalid.
     pub fn arrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
         self.perform(Intent::Arrange(change.clone()))
     }

@@ -1,4 +1,4 @@
-//! A run of a scenario, and the moment of it that is on show. A session has one lab, or two side by side.
+//! A scenario's run and its displayed frame. A session displays one run, or two side by side.
 
 use super::SLICE;
 use crate::model::picture::Layout;
@@ -10,44 +10,44 @@ use crate::verdict::{RunSummary, Service, Verdict};
 use crate::view::{Badge, TallyRing};
 use std::rc::Rc;
 
-/// Identifies the first or the second lab.
+/// Identifies one of the two side-by-side runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Side {
-    /// The lab of the scenario's own protocol.
+    /// The run of the scenario's main protocol.
     #[default]
     First,
-    /// The lab of the protocol beside it.
+    /// The run of the second protocol or the fork.
     Second,
 }
 
-/// A run on show, and possibly another one being computed to replace it.
+/// The run that is displayed, and any run that is being computed to replace it.
 pub struct Lab {
     pub(super) scenario: Rc<Scenario>,
     pub(super) run: Box<dyn Cluster>,
     pub(super) progress: Progress,
-    /// The run that will replace the one on show.
+    /// The run that will replace the displayed run once it is complete.
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
     layout: Rc<Layout>,
-    /// Whether its latest run can be extended.
+    /// Whether the newest run is live and can be extended.
     is_growing: bool,
 }
 
-/// The run of a scenario. With a horizon, it is a growing run that reaches that far.
+/// Starts a scenario's run. If `horizon` is given, the run initially ends there and can be extended.
 fn start(scenario: &Scenario, horizon: Option<Time>) -> Box<dyn Cluster> {
     horizon.map_or_else(|| scenario.run(), |until| scenario.growing_run(until))
 }
 
-/// The result of computing a slice.
+/// The state of a displayed run's simulation after another slice of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Computed {
     /// There was nothing to compute.
     Nothing,
     /// There is more to compute.
     More,
-    /// The run on show is complete.
+    /// The displayed run is complete.
     Whole,
-    /// Another run is complete and has replaced the one on show.
+    /// The pending run is complete and has replaced the displayed run.
     Another,
 }
 
@@ -66,31 +66,31 @@ impl Lab {
         lab
     }
 
-    /// The scenario of this lab, without the protocol beside it.
+    /// Returns this run's scenario, without the other side of a side-by-side comparison.
     #[must_use]
     pub const fn scenario(&self) -> &Rc<Scenario> {
         &self.scenario
     }
 
-    /// The layout of its picture.
+    /// Returns the layout of the diagram.
     #[must_use]
     pub const fn layout(&self) -> &Rc<Layout> {
         &self.layout
     }
 
-    /// The run on show.
+    /// Returns the displayed run.
     #[must_use]
     pub fn run(&self) -> &dyn Cluster {
         &*self.run
     }
 
-    /// The moment on show.
+    /// Returns the state of the run at the playhead.
     #[must_use]
     pub const fn frame(&self) -> &Frame {
         &self.frame
     }
 
-    /// The verdict on the run on show, as far as that is computed.
+    /// Returns the verdict for the part of the displayed run that has been computed.
     #[doc(hidden)]
     #[must_use]
     pub fn verdict(&self) -> Verdict {
@@ -98,14 +98,14 @@ impl Lab {
             .map_or_else(|| Verdict::of_properties(self.run()), |summary| summary.verdict.clone())
     }
 
-    /// That verdict in brief, at the moment on show.
+    /// Returns the verdict badge to display at the playhead.
     #[doc(hidden)]
     #[must_use]
     pub fn badge(&self) -> Badge {
         Badge::of(&self.verdict(), self.run(), &self.frame)
     }
 
-    /// Progress of a computation, from 0 to 1; `None`: nothing is being computed.
+    /// Returns the progress of the computation from 0 to 1, or `None` if nothing is being computed.
     pub(super) fn computing(&self) -> Option<f64> {
         let part = |run: &dyn Cluster| run.computed().0 as f64 / run.end().0.max(1) as f64;
         match &self.coming {
@@ -115,7 +115,7 @@ impl Lab {
         }
     }
 
-    /// Computes one slice, and more while `in_time` returns true.
+    /// Simulates one slice of the run, and further slices while `in_time` returns true.
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) -> Computed {
         let run = match &mut self.coming {
             Some(coming) => coming,
@@ -123,7 +123,7 @@ impl Lab {
             None => return Computed::Nothing,
         };
         let mut advance = || {
-            // A link may name a moment beyond the size limit.
+            // A share link may specify a time beyond the trace's size limit.
             if self.is_growing
                 && run.memo().is_none()
                 && run.trace().records().len() >= super::live::RECORDS_MAX
@@ -149,8 +149,8 @@ impl Lab {
         }
     }
 
-    /// Whether `scenario` has the same run as the present one and differs only in words. If so, the lab takes
-    /// it over.
+    /// Adopts `scenario` and keeps the current run, if the two scenarios differ only in their text. Returns whether
+    /// it did.
     pub(super) fn keeps(&mut self, scenario: &Rc<Scenario>, horizon: Option<Time>) -> bool {
         let same = !self.is_growing
             && horizon.is_none()
@@ -161,9 +161,8 @@ impl Lab {
         same
     }
 
-    /// Replaces the scenario. Its run is shown at once; but if `may_stay` and the old run has the same
-    /// protocol and size, the old one stays on show until the new one is complete. Returns whether the new
-    /// run is on show.
+    /// Replaces the scenario, and returns whether its run is displayed immediately. If `keep_old_run` is set and
+    /// the protocol and cluster size are unchanged, the old run stays displayed until the new one is complete.
     pub(super) fn take(&mut self, scenario: Rc<Scenario>, horizon: Option<Time>, may_stay: bool) -> bool {
         let run = start(&scenario, horizon);
         self.is_growing = horizon.is_some();
@@ -180,7 +179,7 @@ impl Lab {
         true
     }
 
-    /// Extends a growing run to `horizon`, unless it reaches beyond `at`. Returns whether it did.
+    /// Extends a live run to `horizon`, unless it already ends after `at`. Returns whether it was extended.
     pub(super) fn grow(&mut self, at: Time, horizon: Time) -> bool {
         let run = self.coming.as_mut().unwrap_or(&mut self.run);
         if run.end() > at {
@@ -197,17 +196,18 @@ impl Lab {
         trace.events_until(at) >= first_of(trace, at)
     }
 
-    /// Whether the scenario gives messages of the run on show by number.
+    /// Returns whether the scenario refers to messages of the displayed run by number.
     pub(super) fn has_numbers(&self) -> bool {
         self.scenario.has_numbers() && self.coming.is_none()
     }
 
-    /// The scenario with numbered messages replaced by named ones; `None` unless it [has numbers](Self::has_numbers).
+    /// Returns the scenario with message numbers replaced by names, or `None` if it has no [numbered
+    /// messages](Self::has_numbered_messages).
     pub(super) fn with_names(&self) -> Option<Scenario> {
         self.has_numbers().then(|| self.scenario.with_names(self.run.trace()))
     }
 
-    /// Goes to a moment of the run on show, or as near to it as is possible at once. Returns whether it is reached.
+    /// Seeks towards `to`, as far as the replay limit for one call allows. Returns whether the target was reached.
     pub(super) fn go(&mut self, to: Moment) -> bool {
         let rest = self.rest_before(to);
         self.run.seek(rest.unwrap_or(to));
@@ -215,8 +215,8 @@ impl Lab {
         rest.is_none()
     }
 
-    /// The event at which to rest on the way to a moment; `None` if the moment is near enough to be reached at once.
-    /// A run with large states has few checkpoints, so that most of it may have to be replayed.
+    /// Returns the event at which to interrupt a long seek, or `None` if `to` can be reached in one call. A run
+    /// with large states has few checkpoints, so a seek may have to replay most of it.
     pub(super) fn rest_before(&self, to: Moment) -> Option<Moment> {
         let trace = self.run.trace();
         let event = match to {
@@ -227,9 +227,10 @@ impl Lab {
         (farthest < event).then_some(Moment::Event(farthest))
     }
 
-    /// The quorum that an event completed; `None` if it completed none, or if the way there and back is too far.
+    /// Returns the quorum that `event` completed, or `None` if it completed none or seeking there and back would
+    /// take too long.
     pub(super) fn won(&mut self, event: u32) -> Option<TallyRing> {
-        // Only other programs read this; the page's scene finds the quorums itself.
+        // Only library users need this, because the playground's scene finds the quorums itself.
         if cfg!(feature = "parts") {
             return None;
         }
@@ -241,8 +242,8 @@ impl Lab {
         self.run.frame(&mut self.frame);
     }
 
-    /// The next event after `here` with a record of at least this notice, or the previous one if not `on`.
-    /// Broken properties count as well, and so does the start of the run.
+    /// Returns the nearest event after `here` (or before it, unless `forward`) with a record that is at least as
+    /// important as `least`. Violations and the start of the run also count.
     pub(super) fn event_from(&self, here: u32, on: bool, least: Notice) -> Option<u32> {
         let (trace, spec) = (self.run.trace(), self.run.spec());
         let sieve = Sieve::of_notice(spec, least);
@@ -260,10 +261,11 @@ impl Lab {
         }
     }
 
-    /// The time of such an event later than `at`, or earlier if not `on`.
+    /// Returns the time of the nearest event after `at` (or before it, unless `forward`) that is at least as
+    /// important as `least`.
     pub(super) fn time_from(&self, at: Time, on: bool, least: Notice) -> Option<Time> {
         let trace = self.run.trace();
-        // The events exactly at `at` are already on show.
+        // The events at exactly `at` are already displayed.
         let here = if on { trace.events_until(at) } else { first_of(trace, at) };
         let event = self.event_from(here, on, least)?;
         let time = time_of(trace, event);
@@ -271,12 +273,12 @@ impl Lab {
     }
 }
 
-/// The time of an event; 0 before the first.
+/// Returns the time of an event, or 0 for the position before the first event.
 pub(super) fn time_of(trace: &Trace, event: u32) -> Time {
     trace.event(event).first().map_or(Time(0), |record| record.at())
 }
 
-/// The number of the first event at a time or later, counted from 1.
+/// Returns the 1-based number of the first event at or after `at`.
 fn first_of(trace: &Trace, at: Time) -> u32 {
     match at.0.checked_sub(1) {
         Some(before) => trace.events_until(Time(before)) + 1,

@@ -1,12 +1,11 @@
-//! A person's work with a run, as plain Rust without a browser. Everything enters through [`Session::perform`], and
-//! wall time through [`Session::tick`].
+//! The playground's state and logic, independent of the browser. User input enters through [`Session::perform`],
+//! and wall-clock time through [`Session::tick`].
 //!
-//! A session has a scenario, a moment of its run, and a list of changes to undo. After every change the run
-//! is computed again and shown at the same moment. While a long run is being computed, the old one stays on
-//! show.
+//! A session has a scenario, a playhead and an undo stack. After every edit, the run is recomputed and displayed at
+//! the same time. While a long run is being computed, the old run stays on screen.
 //!
-//! If a scenario has a second protocol beside the first, there are two labs, one of which has the focus:
-//! steps, selections and edits of settings apply to it. Both share the clock, the faults and the clients.
+//! If a scenario has a second protocol, two runs are displayed side by side. They share the playhead, the faults
+//! and the clients. Stepping, selection and edits to settings apply to the run that has the focus.
 
 crate::model::translations!(crate::session);
 
@@ -67,17 +66,17 @@ use live::Live;
 use narrator::{Lesson, Narrator};
 use std::rc::Rc;
 
-/// The amount of work between two looks at the wall clock: see [`Cluster::advance`].
+/// The amount of simulation work between two reads of the wall clock. See [`Cluster::advance`].
 const SLICE: u32 = 32;
 
 /// The parts of a session that have changed since the last tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Changed {
-    /// The moment on show.
+    /// Whether the displayed frame changed.
     pub moment: bool,
-    /// The run: the trace is another one.
+    /// Whether the run and its trace changed.
     pub run: bool,
-    /// The progress of a computation.
+    /// Whether the progress of a computation changed.
     pub progress: bool,
 }
 
@@ -89,10 +88,10 @@ impl Changed {
     }
 }
 
-/// An action that waits.
+/// An action that is deferred until the runs are computed.
 type Later = Box<dyn FnOnce(&mut Session)>;
 
-/// An open scenario.
+/// An open scenario with its runs, playback state and edit history.
 pub struct Session {
     scenario: Rc<Scenario>,
     opened: Rc<Scenario>,
@@ -105,52 +104,53 @@ pub struct Session {
     state_editor: state::StateEditor,
     detour: Option<live::Detour>,
     is_presented: bool,
-    /// Limits how much of a run an action computes. It never decides what is shown in the end.
+    /// The wall clock that limits how long an action computes synchronously. It never affects the final result.
     clock: Clock,
     focus: Side,
     playback: Playback,
-    /// The moment to go to, while it is too far to be reached at once.
+    /// The seek in progress, if its target was too far away to reach in one call.
     heading: Option<moments::Heading>,
     /// The actions that wait until the runs are computed.
     later: Vec<Later>,
     narrator: Narrator,
-    /// The goal that is being tried or recorded, with its lesson.
+    /// The goal that the reader is attempting, or whose solution the author is recording.
     task: Option<Lesson>,
-    /// Whether the lesson is being written, so that edits keep its words.
+    /// Whether an author is editing the lesson, in which case edits keep its text.
     is_written: bool,
     trial: Option<Trial>,
-    /// The field that the last edit tried to change although it may not be changed.
+    /// The locked field that the last edit tried to change, if any.
     fixed: Option<&'static str>,
-    /// Whether the last edit removed steps of the lesson that is being written.
+    /// Whether the last edit removed story steps while authoring.
     is_cut: bool,
-    /// The number of interventions that the last edit removed, because they mentioned what no longer exists.
+    /// The number of manual actions that the last edit removed because their targets no longer exist.
     left_out: usize,
-    /// The fields of the scenario that may be changed; `None`: all.
+    /// The scenario fields that may be edited, or `None` if all may be.
     allowed: Option<Vec<&'static str>>,
     comparisons: original::Comparisons,
-    /// The moment at which the reader left the opened scenario, before the answer to a change showed another.
+    /// The playhead's position in the original scenario, before it was moved to show the effect of an edit.
     left_at: Option<Time>,
-    /// The explanation that was last asked for.
+    /// The most recently requested explanation.
     why: Option<Why>,
-    /// The question that waits until the runs are computed and the wanted moment is on show.
+    /// The topic to explain once the runs are computed and the playhead has reached its target.
     question: Option<Topic>,
-    /// What answers it. It comes with the first question, so that the page's first part does without its code.
+    /// The function that computes explanations. It is set on the first request, so that the initial wasm download
+    /// does not include it.
     answer: fn(&mut dyn Cluster, Topic) -> Option<Why>,
-    /// Whether the tale belongs to an earlier run.
+    /// Whether the narration still belongs to an earlier run.
     untold: bool,
     selection: Selection,
     changed: Changed,
 }
 
 impl Session {
-    /// Opens a scenario, paused, at the given time or at the author's start. Such a session has no clock, so only
-    /// counts of events limit the work of an action.
+    /// Opens a scenario, paused at `at` or at the scenario's start time. The session has no wall clock, so only
+    /// event counts limit the work done in an action.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
         Starting::new(scenario, at, compute::STOPPED).finish()
     }
 
-    /// A session in which nothing is computed or told yet.
+    /// Creates a session without computing or narrating its runs.
     fn blank(scenario: Scenario, at: Option<Time>, clock: Clock, is_live: bool) -> Self {
         let scenario = Rc::new(scenario);
         let live = is_live.then(|| Live::new(&scenario, at.unwrap_or(scenario.start)));
@@ -195,7 +195,7 @@ impl Session {
         session
     }
 
-    /// The scenario with all changes.
+    /// Returns the open scenario, including all of the user's edits.
     #[must_use]
     pub fn scenario(&self) -> &Rc<Scenario> {
         self.live.as_ref().map_or(&self.scenario, |live| &live.played)
@@ -213,13 +213,13 @@ impl Session {
         !Rc::ptr_eq(&self.scenario, &self.opened)
     }
 
-    /// Whether the lesson is being written.
+    /// Returns whether an author is editing the lesson.
     #[must_use]
     pub const fn is_written(&self) -> bool {
         self.is_written
     }
 
-    /// The lab on this side; `None` if there is no second one.
+    /// Returns the displayed run on `side`, or `None` if that side does not exist.
     #[must_use]
     pub const fn lab(&self, side: Side) -> Option<&Lab> {
         match side {
@@ -228,7 +228,7 @@ impl Session {
         }
     }
 
-    /// The lab that has the focus.
+    /// Returns which of the two side-by-side runs has the focus.
     #[must_use]
     pub const fn focus(&self) -> Side {
         self.focus
@@ -238,43 +238,43 @@ impl Session {
         std::iter::once(&self.first).chain(&self.second)
     }
 
-    /// The lab of the scenario's own protocol, to which the lesson, its goals and its claims belong.
+    /// Returns the run of the scenario's main protocol, to which the lesson, its goals and its claims refer.
     #[must_use]
     pub const fn first(&self) -> &Lab {
         &self.first
     }
 
-    /// The lab that has the focus.
+    /// Returns the displayed run that has the focus.
     #[must_use]
     pub fn focused(&self) -> &Lab {
         self.lab(self.focus).unwrap_or(&self.first)
     }
 
-    /// The run on show in the lab with the focus.
+    /// Returns the simulated run on the focused side.
     #[must_use]
     pub fn run(&self) -> &dyn Cluster {
         self.focused().run()
     }
 
-    /// The moment on show in the lab with the focus.
+    /// Returns the focused run's state at the playhead.
     #[must_use]
     pub fn frame(&self) -> &Frame {
         self.focused().frame()
     }
 
-    /// The moment to be shown: the one on show, or a later one that is still being computed.
+    /// Returns the playhead's target time. It can be later than the displayed time while the run is being computed.
     #[must_use]
     pub const fn wanted(&self) -> Time {
         self.playback.wanted
     }
 
-    /// The item that is selected for a closer look.
+    /// Returns the item that is selected for inspection.
     #[must_use]
     pub const fn selection(&self) -> Selection {
         self.selection
     }
 
-    /// The narrator's present sentence about the run with the focus.
+    /// Returns the narrator's current caption for the focused run.
     #[must_use]
     pub fn telling(&self, lang: Lang) -> Option<Telling> {
         let lab = self.focused();
@@ -288,20 +288,20 @@ impl Session {
         self.narrator.next_question(&self.focused().scenario).map(|stop| stop.at)
     }
 
-    /// The index of the present stop in the tale.
+    /// Returns the index of the current narration step.
     #[must_use]
     pub const fn stop(&self) -> usize {
         self.narrator.place
     }
 
-    /// About how long it takes to watch the whole tale, in seconds.
+    /// Estimates how long it takes to watch the whole narration, in seconds.
     #[must_use]
     pub fn telling_seconds(&self, lang: Lang) -> u32 {
         let lab = self.focused();
         self.narrator.seconds(&lab.scenario, &*lab.run, lang)
     }
 
-    /// The goal that the reader is trying to reach, and how close the run on show is; `None` until that is
+    /// Returns the reader's current goal and the displayed run's progress towards it, or `None` until that has been
     /// computed.
     #[must_use]
     pub fn trial(&self) -> Option<(&Goal, &Trial)> {
@@ -309,38 +309,39 @@ impl Session {
         Some((task.goal()?, trial))
     }
 
-    /// Whether the picture should delay new messages until the viewer has seen the completed quorum that
+    /// Returns whether the diagram should delay new messages until the viewer has seen the completed quorum that
     /// caused them.
     #[must_use]
     pub fn holds_back(&self) -> bool {
         self.narrator.has_won(self.frame().event)
     }
 
-    /// The explanation that was last asked for, as long as it applies to the moment on show.
+    /// Returns the most recently requested explanation, if it still applies at the playhead.
     #[must_use]
     pub fn why(&self) -> Option<&Why> {
         self.why.as_ref().filter(|why| why.holds(self.frame()))
     }
 
-    /// The subject of a question that is not answered yet, because the run is still being computed.
+    /// Returns the topic of a requested explanation that is waiting for the run to be computed.
     #[must_use]
     pub const fn question(&self) -> Option<Topic> {
         self.question
     }
 
-    /// The scenario that the open one was made from: during a goal the lesson, otherwise the opened scenario.
+    /// Returns the scenario from which the current one was derived. That is the lesson during a goal, and otherwise
+    /// the scenario as it was opened.
     #[must_use]
     pub fn origin(&self) -> &Rc<Scenario> {
         self.task.as_ref().map_or(&self.opened, |task| &task.scenario)
     }
 
-    /// The beat of the goal that the reader is trying to reach.
+    /// Returns the story step index of the goal that the reader is attempting.
     #[must_use]
     pub fn goal(&self) -> Option<usize> {
         self.reader_task().map(|task| task.beat)
     }
 
-    /// The reader's goal; `None` while an author records a solution.
+    /// Returns the active goal, unless an author is recording its solution.
     fn reader_task(&self) -> Option<&Lesson> {
         self.task.as_ref().filter(|task| task.aside.is_none())
     }
@@ -356,26 +357,26 @@ impl Session {
         !self.plays_recording() && self.allowed.as_ref().is_none_or(|fields| !fields.is_empty())
     }
 
-    /// Whether the open scenario is the recording of a real cluster, which refuses every edit.
+    /// Returns whether the open scenario is a recording of a real cluster, which cannot be edited.
     #[must_use]
     pub fn plays_recording(&self) -> bool {
         self.scenario.recording.is_some()
     }
 
-    /// The field that the last edit tried to change although the goal or the session does not allow it.
-    /// Returned only once.
+    /// Returns and clears the name of the field that the last edit was not allowed to change, because the goal or
+    /// the session locks it.
     pub fn take_fixed(&mut self) -> Option<&'static str> {
         self.fixed.take()
     }
 
-    /// Whether the last edit removed steps of the lesson that is being written, because they mentioned what
-    /// no longer exists. Returned only once.
+    /// Returns whether the author's last edit removed story steps that referred to something that no longer exists,
+    /// and clears the flag.
     pub const fn take_cut(&mut self) -> bool {
         std::mem::replace(&mut self.is_cut, false)
     }
 
-    /// The number of interventions that the last edit removed, because they mentioned what no longer exists.
-    /// Returned only once.
+    /// Returns and resets the number of manual actions that the last edit removed because their targets no longer
+    /// exist.
     pub const fn take_left_out(&mut self) -> usize {
         std::mem::replace(&mut self.left_out, 0)
     }
@@ -392,20 +393,20 @@ impl Session {
         (self.undoable().is_some(), !self.redo.is_empty())
     }
 
-    /// Progress of a computation, from 0 to 1; `None`: nothing is being computed.
+    /// Returns the progress of the computation from 0 to 1, or `None` if nothing is being computed.
     #[must_use]
     pub fn computing(&self) -> Option<f64> {
         self.labs().filter_map(Lab::computing).min_by(f64::total_cmp)
     }
 
-    /// Whether the run on show stops before its end because it grows too large.
+    /// Returns whether the displayed run stopped early because it reached the size limit.
     #[must_use]
     pub fn is_cut_short(&self) -> bool {
         self.focused().progress == Progress::TooLong
     }
 
-    /// Whether a run on show is large: it has more than [`TOLD_MAX`](crate::scenario::TOLD_MAX) records. A large run
-    /// plays and is checked like any other, but whatever reads the whole of it after each change is left out.
+    /// Returns whether a displayed run has more than [`TOLD_MAX`](crate::scenario::TOLD_MAX) records. A large run
+    /// is played and checked as usual, but features that scan the whole run after each edit are disabled.
     #[must_use]
     pub fn is_large(&self) -> bool {
         self.labs().any(|lab| !is_short(lab.run()))
@@ -443,13 +444,13 @@ impl Session {
         }
     }
 
-    /// Carries out the actions that are needed to watch a run, and returns any other: the page loads the code
-    /// for those later.
+    /// Performs `action` if it is needed for watching a run. Any other action is returned unhandled, because the
+    /// page loads its code later.
     pub fn steer(&mut self, action: Action) -> Option<Action> {
         if !self.leave_state_editor_for(&action) {
             return None;
         }
-        // Whoever moves the playhead has stopped watching the proof of a goal.
+        // Moving the playhead cancels the replay that demonstrates a reached goal.
         if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0)) && self.is_proving() {
             (self.playback.playing, self.playback.proof) = (false, None);
         }
@@ -543,12 +544,13 @@ impl Session {
         None
     }
 
-    /// Lets wall time pass: computes while `in_time` returns true, and plays. Returns what has changed since
-    /// the last call, by this or by actions.
+    /// Advances the session by `wall_ms` of wall-clock time. It computes while `in_time` returns true, and then
+    /// advances playback. Returns everything that has changed since the last tick.
     pub fn tick(&mut self, wall_ms: f64, mut in_time: impl FnMut() -> bool) -> Changed {
-        // A tick has time for one replay.
+        // A tick only has time for one seek.
         let replays = self.heading.is_some();
-        // An action that changed the run has had its time for computing, and a drag shares its task with the tick.
+        // An action that changed the run has already used its time budget, and a drag runs in the same browser task
+        // as this tick.
         let has_computed = self.changed.run;
         self.compute(&mut || !has_computed && in_time());
         if self.playback.playing && !replays && !self.is_awaited() {
@@ -588,8 +590,8 @@ impl Session {
         self.selection = if there { selection } else { Selection::Nothing };
     }
 
-    /// Answers the question that waits, if the run is complete: how far a vote is from a checkpoint decides whether it is
-    /// looked up, and the checkpoints of a run are thinned out while it is computed.
+    /// Computes the requested explanation once the run is complete. It must wait because a vote is only looked up
+    /// if it is close to a checkpoint, and checkpoints are thinned out during the computation.
     fn explain(&mut self) {
         let is_ready = self.computing().is_none() && self.heading.is_none();
         if let Some(topic) = self.question.take_if(|_| is_ready) {
@@ -600,7 +602,7 @@ impl Session {
     }
 }
 
-/// The scenarios of the two labs.
+/// Splits a scenario into one scenario for each displayed run.
 fn parts(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) {
     match scenario.swapped() {
         None => (Rc::clone(scenario), None),

@@ -1,4 +1,4 @@
-//! Goes from one moment of the run to another.
+//! Moves the playhead by seeking, stepping and jumping to notable events.
 
 use super::lab::time_of;
 use super::{Changed, Session, Side, Speed};
@@ -6,14 +6,14 @@ use crate::model::{Notice, Time};
 use crate::scenario::DURATION_MAX;
 use crate::sim::{Moment, Progress};
 
-/// The most events that one action can step over.
+/// The maximum number of events that one action can step over.
 const STEPS_MAX: u32 = 1_000;
 
-/// A moment that is too far away to be reached at once.
+/// A seek whose target is too far away to reach in one call.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Heading {
     to: Moment,
-    /// The action that waits for the arrival.
+    /// The action to run when the target is reached.
     pub(super) then: Option<fn(&mut Session)>,
 }
 
@@ -35,7 +35,7 @@ impl Session {
         self.changed.moment = true;
     }
 
-    /// Shows a moment, or the nearest one that is computed; the moment itself is shown once it is computed.
+    /// Seeks to `at`. If that time is not computed yet, the latest computed time is displayed until it is.
     pub(super) fn seek(&mut self, at: Time) {
         self.go(Moment::Time(at));
         if self.computing().is_some() {
@@ -43,14 +43,14 @@ impl Session {
         }
     }
 
-    /// Shows a moment in the lab with the focus, and the same time in the other one. A lab for which it is far away
-    /// shows an earlier one, from which the next ticks go on.
+    /// Moves the focused run to `to`, and the other run to the same time. If the target is far away, later ticks
+    /// finish the seek.
     pub(super) fn go(&mut self, to: Moment) {
         let at = match to {
             Moment::Time(at) => at,
             Moment::Event(event) => time_of(self.run().trace(), event),
         };
-        // The other lab follows only as far as the one with the focus is computed.
+        // The other run follows only as far as the focused run is computed.
         let reached = Moment::Time(at.min(self.run().computed()));
         let (first, second) = if self.focus == Side::First { (to, reached) } else { (reached, to) };
         let is_there = self.first.go(first) & self.second.as_mut().is_none_or(|lab| lab.go(second));
@@ -64,7 +64,6 @@ impl Session {
         self.changed.moment = true;
     }
 
-    /// Goes on towards a moment that was too far away.
     pub(super) fn go_on(&mut self, Heading { to, then }: Heading) {
         match to {
             Moment::Time(at) => self.seek(at),
@@ -75,12 +74,12 @@ impl Session {
         }
     }
 
-    /// Puts an action off until the moment that the session heads for is reached. Returns whether there is one.
+    /// Defers `action` until the pending seek finishes. Returns `false` if no seek is pending.
     pub(super) fn puts_off(&mut self, action: fn(&mut Self)) -> bool {
         self.heading.as_mut().map(|heading| heading.then = Some(action)).is_some()
     }
 
-    /// Limits a time to the length of the run.
+    /// Clamps a time to the duration of the run.
     pub(super) fn within(&self, at: Time) -> Time {
         at.min(Time(if self.is_live() { DURATION_MAX } else { self.scenario.duration }.0))
     }
@@ -93,14 +92,14 @@ impl Session {
         last && (!coming || self.within(at) == Time(self.scenario.duration.0))
     }
 
-    /// Gives one of the two labs the focus.
+    /// Moves the focus to the run on `side`.
     pub(super) fn look(&mut self, side: Side) {
         if side == self.focus || self.lab(side).is_none() {
             return;
         }
         self.focus = side;
         self.live.iter_mut().for_each(|live| live.tracker.invalidate());
-        // The number of an event means another one there.
+        // Event numbers differ between the two runs, so seek by time instead.
         self.heading =
             self.heading.map(|heading| Heading { to: Moment::Time(self.playback.wanted), ..heading });
         (self.why, self.question) = (None, None);
@@ -122,7 +121,7 @@ impl Session {
         }
         let (before, event) = (self.frame().at, self.run().moment().1);
         self.seek_event(by, Notice::Notable);
-        // Properties get stuck without an event, between two events or after the last one.
+        // A missed liveness deadline is not an event. It can fall between two events or after the last one.
         let on = by > 0;
         let after = self.playback.wanted;
         let moved = self.run().moment().1 != event || after != before;
@@ -137,8 +136,8 @@ impl Session {
         }
     }
 
-    /// Goes to the `by`th event from here with at least this notice, or to the last one there is. Does nothing on the
-    /// way to a far moment, as it would count from the wrong event.
+    /// Moves by up to `by` events that are at least as important as `least`. It does nothing while a seek is
+    /// pending, because it would count from the wrong event.
     fn seek_event(&mut self, by: i32, least: Notice) {
         let on = by > 0;
         if on {
@@ -163,12 +162,12 @@ impl Session {
         if !on || here > start {
             self.go(Moment::Event(here));
         } else {
-            // The last event may be some time before the moment on show, which stays.
+            // There is no later event, so keep the playhead where it is.
             self.playback.wanted = self.frame().at;
         }
     }
 
-    /// Goes to the next such event of either lab.
+    /// Moves to the adjacent event in either run that is at least as important as `least`.
     fn seek_either(&mut self, on: bool, least: Notice) {
         let lab = self.focused();
         let (at, here) = (lab.frame.at, lab.run.moment().1);

@@ -1,11 +1,11 @@
-//! Moves an intervention along the timeline.
+//! Moves a manual action along the timeline.
 
 use super::changes::Scope;
 use super::{Edit, Session, Side};
 use crate::model::{Span, Time};
 use crate::sim::{Intervention, Kind, MessageName, Record, Which};
 
-/// The most records, on either side of a time, in which a message is looked for.
+/// The maximum number of records to search for a message, in each direction from the target time.
 const SEARCHED: usize = 20_000;
 
 impl Session {
@@ -29,7 +29,7 @@ impl Session {
                 }
             }
             Intervention::Delay { by, .. } | Intervention::Duplicate { by, .. } => *by = Span(shift(by.0)),
-            // The end of a hold moves, since a later start would miss the message. One for good gets an end.
+            // Move the end of a hold, because a later start would miss the message. A permanent hold gets an end.
             Intervention::Hold { at, until, .. } => match Time(shift(until.unwrap_or(*at).0)) {
                 end if end > *at => *until = Some(end),
                 _ => return,
@@ -44,13 +44,14 @@ impl Session {
             let mut scenario = edit.made(before, focus, now)?;
             let second = scenario.beside.as_mut().filter(|_| focus == Side::Second);
             let hands = second.map_or(&mut scenario.interventions, |second| &mut second.interventions);
-            // The new one, which is the last, takes the place of the old.
+            // The new action was appended, so this moves it into the old action's position.
             (place + 1 < hands.len()).then(|| hands.swap_remove(place))?;
             (scenario != *before).then_some(scenario)
         });
     }
 
-    /// The message that a drop at a time is moved to, and when it is sent.
+    /// Finds the message that a manual drop affects after being dragged along the timeline, and its send time. It
+    /// has the same type and link as `message`.
     fn sibling(&self, message: Which, at: Time, by: i64, is_step: bool) -> Option<(MessageName, Time)> {
         let (trace, spec) = (self.run().trace(), self.run().spec());
         let own = match message {

@@ -1,5 +1,5 @@
-//! Tells a run while it plays: keeps the present stop, how long its sentence stays, the reader's answers and
-//! their goal.
+//! Narrates a run during playback. It tracks the current step, the remaining display time of its caption, and the
+//! reader's answers and goal.
 
 use super::author::Ways;
 use super::lab::Lab;
@@ -12,51 +12,52 @@ use crate::view::{Caption, TallyRing};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A rough average of the time between two stops, in ms.
+/// The approximate playback time between two narration steps, in ms.
 const BETWEEN_MS: f64 = 1_500.0;
-/// A rough average of the time to read a sentence without technical terms, in ms.
+/// The approximate time needed to read an automatically generated plain-language caption, in ms.
 const PLAIN_MS: f64 = 2_500.0;
 
 const REACHED: Text = text!("You have reached the goal.");
 const NOT_REACHED: Text = text!("You have not reached the goal yet.");
 const RULED_OUT: Text = text!("To reach the goal, you must prevent this.");
 
-/// The tale of the run with the focus, and a position in it.
+/// The narration of the focused run, and the current position in it.
 #[derive(Default)]
 pub(super) struct Narrator {
     pub(super) reader: Reader,
     tale: Tale,
-    /// The index of the present stop in the tale.
+    /// The index of the current narration step.
     pub(super) place: usize,
-    /// The remaining time of the sentence, in ms.
+    /// The remaining display time of the current caption, in ms.
     pub(super) left_ms: f64,
-    /// The quorum that the event of the present stop completed.
+    /// The quorum that the current step's event completed, if any.
     won: Option<TallyRing>,
     /// The progress towards the reader's goal.
     pub(super) outcome: Option<Standing>,
-    /// The answers to the story's questions, by beat.
+    /// The answers to the story's questions, by story step index.
     answers: BTreeMap<usize, Answer>,
 }
 
 /// The result of checking a run against a goal.
 pub(super) struct Standing {
     is_reached: bool,
-    /// Events that the goal rules out and that happened anyway.
+    /// The events that happened although the goal forbids them.
     against: Vec<u32>,
 }
 
-/// The source of the answer to a question.
+/// How a story's question was answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The reader, with the answer of this index.
+    /// The reader chose the answer at this index.
     Given(usize),
-    /// The narrator, because the reader went on without answering.
+    /// The narrator revealed the answer, because the reader skipped the question.
     Shown,
 }
 
 impl Narrator {
-    /// Makes the tale of a new or extended run: the story if `is_told`, else a plain account. If the present
-    /// stop occurs in the new tale as well, it stays. Interventions that `origin` lacks are the reader's own.
+    /// Rebuilds the narration for a new or extended run, from the story if `use_story` is set, and otherwise
+    /// automatically. The current step is kept if it still exists. Manual actions that are not in `origin` are
+    /// attributed to the reader.
     pub(super) fn take(&mut self, lab: &mut Lab, is_told: bool, origin: &Scenario) {
         let (last, scenario, run) = (self.stop().copied(), &*lab.scenario, &mut *lab.run);
         let tale = if is_told {
@@ -77,16 +78,16 @@ impl Narrator {
         }
     }
 
-    /// Whether much more of the run is computed than the tale covers.
+    /// Returns whether the run has been computed well beyond the end of the narration.
     pub(super) fn is_behind(&self, run: &dyn Cluster) -> bool {
         let (known, computed) = (self.tale.until(), run.computed());
         computed > known && (computed >= run.end() || computed.0 / 2 > known.0)
     }
 
-    /// Updates the present stop after somebody went to another moment.
+    /// Updates the current step after the playhead has moved.
     pub(super) fn land(&mut self, lab: &mut Lab) {
         let ((now, event), stops) = (lab.run.moment(), self.tale.stops());
-        // The end of a quiet run shares its event with the last stop.
+        // If nothing happens after the last step, the end of the run has the same event number.
         let end =
             stops.iter().position(|stop| stop.said == Said::End && stop.at <= now && stop.event <= event);
         self.place = end.or(self.tale.at_moment((now, event))).unwrap_or(0);
@@ -94,33 +95,32 @@ impl Narrator {
         self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| lab.won(event));
     }
 
-    /// The present stop.
     pub(super) fn stop(&self) -> Option<&Stop> {
         self.tale.stops().get(self.place)
     }
 
-    /// The stop that the run plays towards, and how many stops away it is. Somebody may have gone past some of
-    /// them: the run never goes back to these.
+    /// Returns the next step at or after `now`, and its offset from the current step. Steps that the user has
+    /// already passed are skipped.
     pub(super) fn next(&self, now: Time) -> Option<(i32, Stop)> {
         let later = (1..).zip(self.tale.stops().iter().skip(self.place + 1));
         later.map(|(by, stop)| (by, *stop)).find(|(_, stop)| stop.at >= now)
     }
 
-    /// Lets wall time pass for the present sentence, and returns whether it had any time left.
+    /// Subtracts `wall_ms` from the caption's remaining display time, and returns whether it had any left.
     pub(super) fn stands(&mut self, wall_ms: f64) -> bool {
         let stood = self.left_ms > 0.0;
         self.left_ms -= passed(wall_ms);
         stood
     }
 
-    /// Goes back to a beat of the story.
+    /// Makes the given story step the current narration step.
     pub(super) fn return_to(&mut self, beat: usize) {
         let found = self.tale.stops().iter().position(|stop| stop.said == Said::Beat(beat));
         self.place = found.unwrap_or(self.place);
     }
 
-    /// Goes `by` stops forward, or back if negative, and returns the moment to show; `None` if there is no
-    /// such stop.
+    /// Moves `by` steps forward, or back if negative. Returns the position to display, or `None` if there is no
+    /// such step.
     pub(super) fn go(&mut self, by: i32, lab: &mut Lab) -> Option<Moment> {
         let place = self.place.checked_add_signed(by as isize)?;
         let stop = *self.tale.stops().get(place)?;
@@ -130,13 +130,13 @@ impl Narrator {
         Some(stop.moment(lab.run()))
     }
 
-    /// Lets the present sentence stay as long as it takes to read.
+    /// Keeps the current caption displayed for as long as it takes to read.
     pub(super) fn hold(&mut self, scenario: &Scenario, run: &dyn Cluster) {
         let caption = self.stop().map(|stop| self.caption(stop, scenario, run, self.reader.lang));
         self.left_ms = caption.map_or(0.0, |caption| self.reading(&caption));
     }
 
-    /// The sentence of a stop, with what it means for the reader's goal.
+    /// Returns a step's caption, with a note on what the step means for the reader's goal.
     fn caption(&self, stop: &Stop, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
         let mut caption = stop.caption(scenario, run, lang);
         let Some(outcome) = &self.outcome else { return caption };
@@ -157,13 +157,13 @@ impl Narrator {
         reading_ms(&format!("{} {}", caption.text, caption.small)) * self.reader.pace
     }
 
-    /// About how long it takes to watch the tale without its goals, in seconds, rounded to ten.
+    /// Estimates the time to watch the narration without its goals, rounded to 10 seconds.
     pub(super) fn seconds(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> u32 {
         let is_goal = |stop: &&Stop| {
             let beat = stop.said.beat().and_then(|beat| scenario.story.get(beat));
             beat.is_some_and(|beat| matches!(beat.task, Task::Reach(_)))
         };
-        // A plain tale may have hundreds of sentences, and they are all about as long.
+        // Use an average, because automatic narration may have hundreds of captions of similar length.
         let reading = |stop: &Stop| {
             if matches!(stop.said, Said::Plain(_)) {
                 PLAIN_MS * self.reader.pace
@@ -176,7 +176,7 @@ impl Narrator {
         ((told.sum::<f64>() / 1e4).round() as u32 * 10).max(10)
     }
 
-    /// The unanswered question at which the run waits, with its beat.
+    /// Returns the current step's unanswered question, with its story step index.
     pub(super) fn question<'a>(&self, scenario: &'a Scenario) -> Option<(usize, &'a Question)> {
         let beat = self.stop()?.said.beat()?;
         match &scenario.story.get(beat)?.task {
@@ -185,7 +185,7 @@ impl Narrator {
         }
     }
 
-    /// The beat of the goal at which the run waits.
+    /// Returns the story step index of the current step, if that step is a goal.
     pub(super) fn goal(&self, scenario: &Scenario) -> Option<usize> {
         let beat = self.stop()?.said.beat()?;
         matches!(scenario.story.get(beat)?.task, Task::Reach(_)).then_some(beat)
@@ -205,7 +205,7 @@ impl Narrator {
         true
     }
 
-    /// A reader who pauses at the explanation of an answer reads it then, so the run later continues without a delay.
+    /// Clears the reading delay if the reader pauses on an answer's explanation, because they read it during the pause.
     pub(super) fn pause(&mut self) {
         if self.stop().and_then(|stop| stop.said.beat()).is_some_and(|beat| self.answers.contains_key(&beat))
         {
@@ -213,26 +213,26 @@ impl Narrator {
         }
     }
 
-    /// The moment of the first unanswered question between the present stop and the moment on show: the
-    /// reader must not see beyond it.
+    /// Returns the position of the first unanswered question between the current step and the playhead. The reader
+    /// must not see past it.
     pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
         self.next_question(scenario)
             .filter(|stop| self.tale.is_past(stop, run.moment()))
             .map(|stop| stop.moment(run))
     }
 
-    /// The first unanswered question from the present stop on.
+    /// Returns the first unanswered question at or after the current step.
     pub(super) fn next_question(&self, scenario: &Scenario) -> Option<&Stop> {
         let asks =
             |beat: usize| scenario.story.get(beat).is_some_and(|beat| matches!(beat.task, Task::Answer(_)));
         let is_open = |stop: &&Stop| {
             stop.said.beat().is_some_and(|beat| asks(beat) && !self.answers.contains_key(&beat))
         };
-        // Earlier questions do not count: somebody who was further has answered them.
+        // Ignore earlier questions, because the reader has already passed them.
         self.tale.stops().iter().skip(self.place).find(is_open)
     }
 
-    /// Whether this event completed a quorum and is the one being told.
+    /// Returns whether `event` belongs to the current step and completed a quorum.
     pub(super) fn has_won(&self, event: u32) -> bool {
         self.won.is_some() && self.stop().is_some_and(|stop| stop.event == event)
     }
@@ -246,7 +246,7 @@ impl Narrator {
         self.answers.clear();
     }
 
-    /// The present stop, as a reader sees it.
+    /// Returns everything that is displayed for the current step.
     pub(super) fn telling(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Telling> {
         let stop = *self.stop()?;
         let mut caption = self.caption(&stop, scenario, run, lang);
@@ -269,41 +269,42 @@ impl Narrator {
     }
 }
 
-/// The narrator's sentence at a moment, with everything that is shown beside it.
+/// The caption of the current narration step, with everything that is displayed alongside it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Telling {
-    /// The stop of the tale.
+    /// The current narration step.
     pub stop: Stop,
-    /// The sentence, and the smaller text below it.
+    /// The narration step's caption, with its main sentence and the smaller text below it.
     pub caption: Caption,
-    /// The question, if the stop asks one.
+    /// The question, if the step asks one.
     pub ask: Option<Question>,
-    /// The answer, if one was given.
+    /// The response to this narration step's question, if it has been answered.
     pub answer: Option<Answer>,
-    /// The nodes that the sentence is about.
+    /// The nodes to highlight, because the caption is about them.
     pub show: NodeSet,
     /// The quorum that the event completed, with all its votes.
     pub won: Option<TallyRing>,
-    /// The index of the stop in the tale.
+    /// The index of the step in the narration.
     pub place: usize,
-    /// The number of stops in the tale.
+    /// The number of steps in the narration.
     pub stops: usize,
-    /// Whether the stop is a goal.
+    /// Whether the narration step sets a goal that the reader must reach by editing the scenario.
     pub is_goal: bool,
 }
 
-/// A goal that is being tried, and the scenario whose story sets it.
+/// A goal that is being attempted or recorded, and the scenario whose story defines it.
 pub(super) struct Lesson {
     pub(super) scenario: Rc<Scenario>,
-    /// The beat of the goal.
+    /// The index of the goal's story step.
     pub(super) beat: usize,
     /// The solution, if the reader was shown it.
     pub(super) shown: Option<Rc<Scenario>>,
-    /// The lesson's undo and redo lists, while its author records a solution.
+    /// The lesson's undo and redo stacks, which are stashed while the author records a solution.
     pub(super) aside: Option<Ways>,
-    /// The records of the lesson's own run; empty until that was on show.
+    /// The trace of the unedited lesson. It is empty until that run has been displayed.
     pub(super) records: Vec<Record>,
-    /// Whether the last change was made at the playhead, as by a swipe, so that nothing of its effect has been seen.
+    /// Whether the last edit was made at the playhead (for example, by a swipe), so that the reader has not seen
+    /// its effect yet.
     pub(super) is_unseen: bool,
 }
 
@@ -316,8 +317,8 @@ impl Lesson {
         self.scenario.goals().find(|(beat, _)| *beat == self.beat).map(|(_, goal)| goal)
     }
 
-    /// The first field in which `scenario` differs from the lesson and that may not be changed. A reader may
-    /// change what the goal allows; its author, anything that a solution can change.
+    /// Returns the first locked field in which `scenario` differs from the lesson. A reader may change the fields
+    /// that the goal allows. The author may change any field that a solution can contain.
     pub(super) fn fixed(&self, scenario: &Scenario) -> Option<&'static str> {
         if self.aside.is_some() {
             return self.scenario.fixed_for_all(scenario);
@@ -325,40 +326,41 @@ impl Lesson {
         self.scenario.fixed(self.goal()?, scenario)
     }
 
-    /// The goal, to be checked in this run.
+    /// Returns the goal with the role codes in its claims translated to those of `run`, whose script may number
+    /// roles differently.
     pub(super) fn goal_for(&self, run: &dyn Cluster) -> Option<Goal> {
         Some(self.goal()?.recoded(&self.scenario, run))
     }
 
-    /// The next beat that is told after the goal.
+    /// Returns the index of the first story step after the goal that is not a draft.
     pub(super) fn next(&self) -> Option<usize> {
         let mut later = self.scenario.story.iter().enumerate().skip(self.beat + 1);
         later.find(|(_, beat)| !beat.is_draft()).map(|(place, _)| place)
     }
 }
 
-/// An attempt at a goal of the story, and how close it is.
+/// The reader's progress towards a goal of the story.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trial {
-    /// A name for the lesson, under which the reached goals are stored.
+    /// The lesson's key, under which reached goals are stored.
     pub id: String,
     /// The sentence of the goal, and the smaller text below it.
     pub say: (Words, Words),
-    /// The beat of the goal.
+    /// The index of the goal's story step.
     pub beat: usize,
     /// For each claim of the goal, whether it is true.
     pub claims: Vec<bool>,
-    /// The reason that the first unmet claim is false, if that can be said plainly.
+    /// Why the first unmet claim is false, if there is a simple explanation.
     pub obstacle: Option<Words>,
     /// Whether the scenario is the solution that the reader was shown.
     pub is_shown: bool,
     /// Whether the story ends with this goal.
     pub is_last: bool,
-    /// The number of goals before this one in the story, and of all goals.
+    /// The goal's zero-based index among the story's goals, and the total number of goals.
     pub number: (usize, usize),
 }
 
-/// A name for a lesson: that in the gallery, or else a hash (FNV-1a) of its story's words.
+/// Returns the lesson's gallery ID or, if it has none, an FNV-1a hash of its story's text.
 fn known_as(lesson: &Scenario) -> String {
     if !lesson.id.is_empty() {
         return lesson.id.clone();

@@ -1,10 +1,10 @@
-//! Fits a scenario to other nodes: what is about those that are gone is dropped.
+//! Adapts a scenario to a different set of nodes, and deletes everything that refers to removed nodes.
 
 use super::bounds;
 use crate::model::NODES_MAX;
 use crate::scenario::{NODES_MIN, Scenario, keep_nodes};
 
-/// Fits all changes to the present number of nodes and phases.
+/// Adapts all weight changes to the current number of nodes and phases.
 fn keep_changes(scenario: &mut Scenario) {
     let (weights, phases) = (&scenario.weights, scenario.thresholds.len());
     scenario.changes.iter_mut().for_each(|change| *change = bounds::change(change, weights, phases));
@@ -14,16 +14,16 @@ fn keep_changes(scenario: &mut Scenario) {
     }
 }
 
-/// Sets the number of nodes, and returns whether it differs.
+/// Sets the number of nodes, and returns whether it changed.
 pub(super) fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
     let count = count.clamp(NODES_MIN, NODES_MAX);
     if scenario.weights.len() == count {
         return false;
     }
-    // The new nodes would get the ids of the twins.
+    // Remove the twins, because the new nodes would take their IDs.
     drop_twins(scenario);
     resize(&mut scenario.weights, count);
-    // Its quorums are those of another number of nodes.
+    // The quorum system was defined for the old number of nodes.
     scenario.quorums = None;
     scenario.thresholds = scenario.spec().usual(&scenario.weights);
     keep_changes(scenario);
@@ -42,7 +42,7 @@ pub(super) fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
     true
 }
 
-/// Removes all twins, and what is about them.
+/// Removes all twins and everything that refers to them.
 pub(super) fn drop_twins(scenario: &mut Scenario) {
     if !std::mem::take(&mut scenario.twins).is_empty() {
         keep_instances(scenario);
@@ -51,7 +51,7 @@ pub(super) fn drop_twins(scenario: &mut Scenario) {
     }
 }
 
-/// Drops the faults, interventions, targets and claims of nodes that are gone.
+/// Deletes the faults, manual actions, client targets and claims that refer to removed nodes.
 pub(super) fn keep_instances(scenario: &mut Scenario) {
     let (count, spec) = (scenario.instances(), scenario.spec());
     scenario.edit_faults_of_both_runs(|faults| {

@@ -1,6 +1,8 @@
-//! Compares each lab's run with its original: the scenario as it was opened, or as the current goal set it up.
+//! Compares each displayed run with its original, which is the scenario as it was opened or as the current goal set
+//! it up.
 //!
-//! The result depends on these two scenarios only, so undo, a reload and a shared link all show the same.
+//! The result depends only on these two scenarios, so it is the same after an undo, after a reload and in a shared
+//! link.
 //!
 //! When a link is opened, the original run is computed in the background. The cause of a difference is computed in
 //! later frames than the comparison, so that it does not slow down a drag.
@@ -19,7 +21,7 @@ use crate::verdict::{RunSummary, Service};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// What was edited in a lab, and what that did.
+/// The edits to a displayed run and their effects, as shown in the **What changed** table.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct WhatChanged {
@@ -27,54 +29,58 @@ pub struct WhatChanged {
     pub original: Rc<Scenario>,
     /// The edited scenario.
     pub edited: Rc<Scenario>,
-    /// The edits. There is at least one.
+    /// The differences between the edited and the original scenario. There is at least one.
     pub edits: Vec<Deviation>,
     /// The comparison of the two runs.
     pub comparison: Comparison,
-    /// Its headline.
+    /// A one-line summary of the comparison.
     pub headline: Words,
-    /// Whether the edited run fails, or has unsafe quorum rules. The page's first download cannot compute that.
+    /// Whether the edited run fails or has unsafe quorum rules. It is stored here because the initial wasm download
+    /// lacks the code to compute it.
     pub is_alarming: bool,
-    /// The view that shows what the headline is about.
+    /// The kind of diagram that best shows the main effect of the edits.
     pub view: View,
-    /// The reason for the headline. While it is pending, this is still the reason for the previous one.
+    /// The explanation of why the edits had their main effect. While a new explanation is being computed, this is
+    /// still the previous one.
     pub cause: Rc<Cause>,
-    /// Whether the reason is still being computed.
+    /// Whether the explanation of the edits' main effect is still being computed.
     pub is_pending: bool,
 }
 
 impl WhatChanged {
-    /// The same with another comparison of its runs.
+    /// Replaces the comparison, and updates the headline and view to match.
     fn with(self, comparison: Comparison) -> Self {
         let view = if comparison.is_about_overlap() { View::Quorums } else { View::Scene };
         Self { headline: Words::each(|lang| comparison.headline(lang)), view, comparison, ..self }
     }
 }
 
-/// The original of a lab.
+/// The unedited run with which a displayed run is compared.
 struct Original {
-    /// The session's origin from which it was derived.
+    /// The session's baseline scenario, from which `scenario` was derived.
     origin: Rc<Scenario>,
     scenario: Rc<Scenario>,
-    /// Its run, while that is being computed.
+    /// The run, while it is still being computed.
     run: Option<Box<dyn Cluster>>,
     summary: Option<Arc<RunSummary>>,
-    /// Whether its run is short enough to be repeated.
+    /// Whether the unedited run is short enough to be rerun when searching for the cause of an edit's effect.
     is_short: bool,
-    /// The search for the cause of the latest comparison.
+    /// The incremental search for why the edited run differs from the unedited run, and for which differences are
+    /// due to chance.
     inquiry: Option<Sliced<(Luck, Cause)>>,
 }
 
 impl Original {
     fn finish(&mut self, run: &dyn Cluster) {
-        // An edit replaces the numbers of messages by names, and that must not count as an edit itself.
+        // Editing replaces message numbers with names. Do the same here, so that it does not count as a difference.
         if self.scenario.has_numbers() {
             self.scenario = Rc::new(self.scenario.with_names(run.trace()));
         }
         (self.summary, self.is_short) = (Some(RunSummary::of(run)), is_short(run));
     }
 
-    /// Computes the cause of a comparison while there is time, and returns the comparison with it once it is known.
+    /// Continues searching for the cause of an edit's effect while `in_time` returns true. Returns `known`, updated
+    /// with the cause if the search has finished.
     fn continue_inquiry(
         &mut self,
         inquiry: Option<Sliced<(Luck, Cause)>>,
@@ -97,24 +103,25 @@ impl Original {
     }
 }
 
-/// Updates the comparisons, and computes originals for as long as its argument returns true.
+/// A function that updates the comparisons. It simulates the original runs while its callback returns true.
 type Update = fn(&mut Session, &mut dyn FnMut() -> bool);
 
-/// The originals and the comparisons of both labs.
+/// The unedited run and the comparison result for each of the two side-by-side runs.
 #[derive(Default)]
 pub(super) struct Comparisons {
-    /// It is set by the first edit, so that the page's first download does without its code.
+    /// The update function. It is set by the first edit, so that the initial wasm download does not include it.
     update: Option<Update>,
     originals: [Option<Original>; 2],
     results: [Option<Rc<WhatChanged>>; 2],
-    /// Whether the playhead goes to the moment of the next headline.
+    /// Whether to move the playhead to the edit's main effect once the comparison with the original run is ready.
     pub(super) moves_playhead: bool,
-    /// Whether the reader plays or steps through the edited run, so that the narrator has the place of the headline.
+    /// Whether the reader is playing or stepping through the edited run, in which case the narration replaces the
+    /// headline.
     pub(super) is_narrated: bool,
 }
 
 impl Comparisons {
-    /// Whether an original or a cause is being computed.
+    /// Returns whether an unedited run, or the cause of an edit's effect, is still being computed.
     pub(super) fn has_work(&self) -> bool {
         self.awaits_original() || self.originals.iter().flatten().any(|original| original.inquiry.is_some())
     }
@@ -123,29 +130,30 @@ impl Comparisons {
         self.originals.iter().flatten().any(|original| original.run.is_some())
     }
 
-    /// Discards the runs of the originals, and what was derived from them.
+    /// Discards the unedited runs and the results of comparing them with the edited runs.
     pub(super) fn clear(&mut self) {
         (self.originals, self.results) = Default::default();
     }
 }
 
 impl Session {
-    /// The main gain and the main cost of the edits in a lab, in words; `None` if its run is not edited, or has another
-    /// protocol than the original.
+    /// Describes the main benefit and drawback of the edits on `side`. Returns `None` if that run is unedited or
+    /// uses a different protocol from the original.
     #[must_use]
     pub fn reply(&self, side: Side, lang: Lang) -> Option<String> {
         Some(self.comparisons.results[side as usize].as_ref()?.headline.get(lang).to_owned())
     }
 
-    /// What was edited in the lab with the focus, and what that did. While a run is computed, this is about the run on show.
+    /// Returns the edits to the focused run and their effects. While a new run is being computed, the result
+    /// describes the displayed run.
     #[doc(hidden)]
     #[must_use]
     pub fn what_changed(&self) -> Option<&Rc<WhatChanged>> {
-        // An author's edits make a lesson, and no experiment.
+        // An author's edits build a lesson, so they are not compared with the original.
         self.comparisons.results[self.focus as usize].as_ref().filter(|_| self.scenario.story.is_empty())
     }
 
-    /// The same, if its headline takes the place of the narrator's sentence.
+    /// Like `what_changed`, but returns `None` unless the headline is displayed instead of the narrator's caption.
     #[doc(hidden)]
     #[must_use]
     pub fn headlined(&self) -> Option<&Rc<WhatChanged>> {
@@ -154,7 +162,8 @@ impl Session {
         self.what_changed().filter(|_| !is_narrated && self.task.is_none())
     }
 
-    /// The scenario with which the open one is compared. A live session only has one during a what-if.
+    /// Returns the unedited scenario with which the open scenario is compared. A live session has one only after an
+    /// edit that affects the whole run.
     fn baseline(&self) -> Option<&Rc<Scenario>> {
         self.live
             .as_ref()
@@ -166,7 +175,8 @@ impl Session {
         self.baseline().is_none_or(|baseline| Rc::ptr_eq(baseline, &self.scenario))
     }
 
-    /// Prepares for an edit. If the runs on show are the originals, they need not be computed again.
+    /// Prepares the comparison before an edit. If the displayed runs are the originals, their summaries are saved
+    /// to avoid recomputing them.
     pub(super) fn expect_edit(&mut self, moves_playhead: bool) {
         let moves_playhead = moves_playhead && !self.is_live();
         let state = &mut self.comparisons;
@@ -193,7 +203,8 @@ impl Session {
         }
     }
 
-    /// Takes the known original of a lab, or else derives it. A lab with other code than the origin has none.
+    /// Takes the cached original for `side`, or derives a new one. Returns `None` if the run uses a different
+    /// protocol or script from the baseline.
     fn take_original(&mut self, side: Side) -> Option<Original> {
         let known = self.comparisons.originals[side as usize].take();
         let (origin, own) = (self.baseline()?, &self.lab(side)?.scenario);
@@ -259,7 +270,8 @@ impl Session {
         {
             return Some(original.continue_inquiry(inquiry, known, in_time));
         }
-        // The headline keeps what was luck a moment ago, so that it does not flicker while a control is dragged.
+        // Reuse the previous finding of which effects are due to chance, so that the headline does not flicker
+        // during a drag.
         let (luck, cause) =
             known.map(|known| (known.comparison.luck.clone(), Rc::clone(&known.cause))).unwrap_or_default();
         let is_pending = original.is_short && is_short(lab.run()) && !lab.scenario.has_script();
@@ -287,8 +299,8 @@ impl Session {
         Some(Rc::new(changed.with(comparison)))
     }
 
-    /// The edits, if there are any, and the original that they refer to. What follows from another number of nodes is a part of
-    /// that one edit.
+    /// Returns the resized original and the edits relative to it, or `None` if there are no edits. Everything that
+    /// follows from a different node count is treated as one edit.
     fn edits(&self, original: &Scenario, edited: &Scenario) -> Option<(Scenario, Vec<Deviation>)> {
         let original = self.with_pins(original);
         let resized = Edit::Nodes(edited.weights.len()).made(
@@ -302,12 +314,12 @@ impl Session {
         (!edits.is_empty()).then_some((original, edits))
     }
 
-    /// The moment that the headline is about.
+    /// Returns the time of the edits' main effect, if the headline that describes it is displayed.
     pub(super) fn headline_moment(&self) -> Option<Time> {
         self.headlined().map(|changed| changed.comparison.moment())
     }
 
-    /// Takes back one edit of the lab with the focus, if it still has that edit.
+    /// Reverts one edit to the focused run, if that edit is still present.
     pub(super) fn revert(&mut self, edit: Deviation) -> Result<(), Refusal> {
         let known = self.comparisons.originals[self.focus as usize].as_ref();
         let found = known.and_then(|known| self.edits(&known.scenario, &self.focused().scenario));
@@ -349,7 +361,7 @@ fn update(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
     if session.computing().is_some() || session.comparisons.awaits_original() {
         return;
     }
-    // The playhead stays in the workbench, and beside the open menu of a node.
+    // Do not move the playhead in the Details view, or while a node's menu is open.
     let may_move = std::mem::take(&mut session.comparisons.moves_playhead)
         && session.narrator.reader.answers
         && !matches!(session.selection, Selection::Node(_));

@@ -1,4 +1,4 @@
-//! Sets a weight, a threshold, a setting or a time of a fault.
+//! Sets a scenario parameter: a weight, a threshold, a setting or a fault time.
 
 use super::changes::Scope;
 use super::fitting::changed;
@@ -11,7 +11,7 @@ impl Session {
         self.update_duration();
         let value = parameter.clamp(&self.focused().scenario, value);
         let (focus, follows) = (self.focus, self.follows_weights());
-        // Where the run is told, the answer takes the narrator's place.
+        // Pause a narrated run, so that the comparison's headline can replace the caption.
         self.playback.playing &= !self.narrator.reader.answers || self.task.is_some() || self.is_live();
         self.edit_by(Scope::Parameter, gesture, |before, now| {
             if let (Parameter::Weight(node), false) = (parameter, follows) {
@@ -35,22 +35,24 @@ impl Session {
         });
     }
 
-    /// Whether thresholds that are not pinned follow the weights. A goal pins them all, as its solution does.
+    /// Returns whether unpinned thresholds are recomputed when weights change. During a goal all thresholds are
+    /// pinned, as they are in its solution.
     #[doc(hidden)]
     #[must_use]
     pub fn follows_weights(&self) -> bool {
         self.task.is_none() && self.may_edit("thresholds")
     }
 
-    /// The scenario of the lab with the focus, in which [`Parameter::with`] gives the runs that setting a parameter would.
+    /// Returns the focused scenario, prepared so that [`Parameter::with`] produces the same runs as setting the
+    /// parameter in this session.
     #[doc(hidden)]
     #[must_use]
     pub fn to_vary(&self) -> Scenario {
         self.with_pins(&self.focused().scenario)
     }
 
-    /// The nearest value that gives no node another name, role or shard. The controls stop there, unless the solution of the
-    /// current goal goes further.
+    /// Returns the value nearest to `value` that does not change any node's name, role or shard. This limit does
+    /// not apply if the current goal's solution makes such a change.
     #[doc(hidden)]
     #[must_use]
     pub fn keeping_roles(&self, parameter: Parameter, value: u64) -> u64 {
@@ -71,7 +73,7 @@ impl Session {
         affected.any(|lab| lab.scenario.is_recast_by(&weights)) && !is_goal()
     }
 
-    /// The conditions of a scenario, with every threshold pinned that does not follow the weights in this session.
+    /// Returns the scenario without its text. Thresholds that do not follow the weights in this session are pinned.
     pub(super) fn with_pins(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.unsaid();
         if !self.follows_weights() && scenario.spec().byzantine.is_none() {

@@ -1,4 +1,4 @@
-//! Turns wall time into virtual time while a run plays.
+//! Converts wall-clock time to simulated time during playback.
 
 use super::Lab;
 use crate::model::{Notice, Spec, Time, Tone};
@@ -6,10 +6,10 @@ use crate::sim::{Cluster, Flight, Frame, Kind, Record, Sieve};
 use crate::tell::{Stop, approach, hurry};
 use crate::view::FLIGHT_S;
 
-/// The speed of playing: virtual time per wall time.
+/// The playback speed, in simulated time per wall-clock time.
 #[derive(Clone, Copy, Debug, PartialEq, Default)]
 pub enum Speed {
-    /// Chosen by the narrator: stops for each sentence, and slows down while something interesting is in
+    /// The narrator controls the speed. It pauses for each caption, and slows down while a notable message is in
     /// flight.
     #[default]
     Auto,
@@ -18,11 +18,11 @@ pub enum Speed {
 }
 
 impl Speed {
-    /// The slowest ratio.
+    /// The slowest playback speed, as a ratio of simulated time to wall-clock time.
     pub const LEAST: f64 = 0.001;
-    /// The fastest ratio.
+    /// The fastest playback speed, as a ratio of simulated time to wall-clock time.
     pub const MOST: f64 = 10.0;
-    /// The ratio of a live run, which has no narrator to choose one.
+    /// The default ratio for a live run, which has no narrator to choose the speed.
     #[doc(hidden)]
     pub const LIVE: f64 = 0.07;
 }
@@ -34,13 +34,13 @@ pub struct Playback {
     pub playing: bool,
     /// The chosen speed.
     pub speed: Speed,
-    /// The ratio in use now.
+    /// The current ratio of simulated time to wall-clock time.
     pub ratio: f64,
-    /// The position, in µs: finer than [`Time`], so that slow playing does not stand still.
+    /// The playhead in fractional µs. It is finer than [`Time`], so that slow playback still advances.
     pub(super) at: f64,
-    /// The moment to be shown, even if it is not computed yet.
+    /// The time to display, which may not be computed yet.
     pub(super) wanted: Time,
-    /// While the run plays up to the moment that proves a goal: that moment, and the ratio.
+    /// The end time and speed ratio, while the run plays up to the point where the reader's goal is reached.
     pub(super) proof: Option<(Time, f64)>,
 }
 
@@ -50,9 +50,10 @@ impl Default for Playback {
     }
 }
 
-/// Wall time for a stretch without events in `Auto`, in seconds.
+/// The wall-clock time in which `Auto` speed plays a period without events, in seconds.
 const IDLE_S: f64 = 0.7;
-/// The most wall time that counts at once, in ms, so that a tab that was hidden does not jump ahead.
+/// The maximum wall-clock time that counts for one tick, in ms, so that playback does not jump ahead after the tab
+/// was hidden.
 const TICK_MS_MAX: f64 = 100.0;
 
 impl Playback {
@@ -65,15 +66,15 @@ impl Playback {
         }
     }
 
-    /// Moves on by some wall time at a ratio, and returns the new moment.
+    /// Advances the playhead by `wall_ms` at the given speed ratio, and returns the new time.
     pub(super) fn advance(&mut self, wall_ms: f64, ratio: f64) -> Time {
         self.ratio = ratio;
         self.at += passed(wall_ms) * 1e3 * ratio;
         Time(self.at as u64)
     }
 
-    /// Moves on towards the next stop of a tale: quickly at first, then at the speed of messages once the one
-    /// that leads to the stop is on its way.
+    /// Advances towards the next narration step. Playback is fast until the message that causes the step is in
+    /// flight, and then slows down.
     pub(super) fn advance_to(
         &mut self,
         wall_ms: f64,
@@ -95,13 +96,13 @@ impl Playback {
     }
 }
 
-/// The wall time that counts, at most [`TICK_MS_MAX`].
+/// Clamps a tick's wall-clock time to [`TICK_MS_MAX`].
 pub(super) fn passed(wall_ms: f64) -> f64 {
     if wall_ms.is_finite() { wall_ms.clamp(0.0, TICK_MS_MAX) } else { 0.0 }
 }
 
-/// The ratio for `Auto`: the average flight on show takes [`FLIGHT_S`], and a stretch without events
-/// [`IDLE_S`].
+/// Returns the speed ratio for `Auto`, at which the average displayed message takes [`FLIGHT_S`] and a period
+/// without events takes [`IDLE_GAP_SECONDS`].
 fn auto_ratio(frame: &Frame, run: &dyn Cluster) -> f64 {
     let spec = run.spec();
     let span = |us: u64, wall_s: f64| (us as f64 / (wall_s * 1e6)).clamp(0.002, 1.0);
@@ -121,13 +122,13 @@ fn auto_ratio(frame: &Frame, run: &dyn Cluster) -> f64 {
     let of_note = &mut |_, record: &Record| trace.notice(record, spec) > Notice::Routine;
     let at = |place: usize| trace.records()[place].at();
     let Some(next) = trace.first(now..usize::MAX, &sieve, of_note) else { return 0.5 };
-    // Uses the length of the whole stretch: with the rest of it, the speed would drop and the end never come.
+    // Use the length of the whole gap. Using the remainder would keep lowering the speed, and the gap would never end.
     let since = trace.last(0..now, &sieve, of_note).map_or(Time(0), at);
     span((at(next) - since).0.max(2_000), IDLE_S)
 }
 
-/// A sieve for the records that end a stretch without events. Lost messages are left out: a quiet run may lose
-/// millions of routine ones, and the others count when they are sent.
+/// Returns a filter for the records that end an idle period. It excludes lost messages, because a quiet run may
+/// lose millions of routine messages, and other messages are matched when they are sent.
 fn news(spec: &Spec) -> Sieve {
     use Kind::{Boot, Call, Change, Crash, Decide, Fault, Hand, Pause, Resume, Return, Unheard};
     let kinds = [Call, Return, Unheard, Hand, Decide, Boot, Crash, Pause, Resume, Fault, Change];

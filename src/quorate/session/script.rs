@@ -1,11 +1,12 @@
-//! Changes of a script's source.
+//! Applies edits to a script's source.
 
 use super::changes::Scope;
 use super::{Session, Side};
 use crate::scenario::{Refusal, Scenario};
 use std::rc::Rc;
 
-/// The gesture of typing in the first run: an editor has its own, finer undo.
+/// The gesture ID that groups typing in the first run's script into one undo entry. The code editor has its own
+/// finer-grained undo.
 const TYPING: u32 = u32::MAX;
 
 impl Session {
@@ -16,7 +17,8 @@ impl Session {
         let (is_second, mut result) = (self.focus == Side::Second, Ok(()));
         let turned =
             |scenario: &Scenario| if is_second { scenario.swapped() } else { Some(scenario.clone()) };
-        // Half-typed code may lack a name, so what was left out for that comes back from where the typing began.
+        // Incomplete code may lack a message or timer name, which removes anything that refers to it. Start from
+        // the scenario before the typing began, so that those items come back.
         let gesture = Some(TYPING - u32::from(is_second));
         let is_typing = self.gesture == gesture && self.allowed.is_none();
         let began = self.undo.last().filter(|_| is_typing).map(|state| Rc::clone(&state.scenario));

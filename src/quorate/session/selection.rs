@@ -1,4 +1,4 @@
-//! A person's selection, and how it survives changes of the scenario.
+//! The user's selection, and how it is preserved across edits.
 
 use super::Side;
 use super::fork::faults;
@@ -6,7 +6,7 @@ use crate::model::NodeId;
 use crate::scenario::Scenario;
 use crate::sim::MessageName;
 
-/// The item that a person selected for a closer look.
+/// The item that the user has selected for inspection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Selection {
     /// No selection.
@@ -20,7 +20,7 @@ pub enum Selection {
     Fault(usize),
     /// A violated property, by its index in the run's list.
     Violation(usize),
-    /// A property that did not come true in time, by its index in the run's list.
+    /// A liveness property that missed its deadline, by its index in the run's list.
     Stuck(usize),
 }
 
@@ -31,8 +31,8 @@ impl Selection {
         if let Self::Fault(place) = self { Some(place) } else { None }
     }
 
-    /// The same selection after the scenario was changed. Messages and violations belong to a single run, so
-    /// they are deselected, as is whatever was removed.
+    /// Maps the selection to an edited scenario. Removed items are deselected, and so are messages and violations,
+    /// because they belong to one run.
     pub(super) fn carried(self, from: &Scenario, to: &Scenario, side: Side) -> Self {
         match self {
             Self::Node(node) if node.index() < to.instances() => self,
@@ -45,7 +45,7 @@ impl Selection {
         }
     }
 
-    /// The selection in another run of the same scenario: nodes and faults stay.
+    /// Returns the selection to use in another run of the same scenario. Only nodes and faults stay selected.
     pub(super) const fn of_scenario(self) -> Self {
         match self {
             Self::Node(_) | Self::Fault(_) => self,
@@ -54,8 +54,8 @@ impl Selection {
     }
 }
 
-/// The index in `to` of the item at `place` in `from`, if one list was made from the other by changing,
-/// adding or removing neighbouring items; `None` if the item was removed.
+/// Returns the index in `to` of `from[index]`, or `None` if that item was removed. The lists must differ only in
+/// one contiguous range.
 fn moved<T: PartialEq>(place: usize, from: &[T], to: &[T]) -> Option<usize> {
     let shorter = from.len().min(to.len());
     let before = from.iter().zip(to).take_while(|(a, b)| a == b).count();

@@ -1,4 +1,4 @@
-//! Setting the starting state. While its editor is shown, the run waits at time zero.
+//! The editor for the nodes' starting state. While it is open, the run is paused at time zero.
 
 use super::changes::Scope;
 use super::fitting::changed;
@@ -8,30 +8,31 @@ use crate::model::{ArgKind, Ballot, Index, NodeId, Term, Time};
 use crate::scenario::state::{HOLE, NodeState, Typed};
 use crate::scenario::{LOG_MAX, Scenario, TERM_MAX, keep_nodes};
 
-/// The most entries that the editor takes over from a run. Longer logs would not fit the screen.
+/// The maximum number of log entries that the editor copies from a run. Longer logs would not fit on the screen.
 const CAPTURED_MAX: u32 = 12;
 
-/// Something that a person does in the editor of the starting state.
+/// A user action in the starting state editor.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum StateIntent {
-    /// Opens the editor, and removes the faults and manual actions. A scenario without a state gets the logs on show.
+    /// Opens the editor, and removes the faults and manual actions. A scenario without a starting state gets the
+    /// logs at the playhead.
     Open,
-    /// Shows the diagram again, paused at time zero.
+    /// Closes the starting state editor and shows the diagram again, paused at time zero.
     Close,
-    /// Shows the answers to an audience, or hides them.
+    /// Shows or hides the analysis of the starting state (such as who can win an election) in Present mode.
     Reveal(bool),
     /// Sets the entry at a position of a node's log.
     Entry(NodeId, usize, Term),
-    /// Sets the rest of a node's state.
+    /// Sets a node's state other than its log.
     Node(NodeId, NodeState),
     /// Replaces all logs or proposals. Two or more rows also set the number of nodes.
     Rows(Typed),
-    /// Removes the whole state.
+    /// Removes the initial logs and all other starting state from every node.
     Clear,
 }
 
-/// Why the editor is shown.
+/// The visibility of the starting state editor and of its analysis, such as who can win an election.
 #[derive(Clone, Copy, Default)]
 pub(super) struct StateEditor {
     pub(super) is_open: bool,
@@ -41,7 +42,7 @@ pub(super) struct StateEditor {
 }
 
 impl Session {
-    /// Whether the editor of the starting state takes the place of the diagram.
+    /// Returns whether the starting state editor is displayed instead of the diagram.
     #[doc(hidden)]
     #[must_use]
     pub const fn is_setting_state(&self) -> bool {
@@ -55,14 +56,16 @@ impl Session {
         self.state_editor.is_blocked
     }
 
-    /// Whether the answers about the state are hidden from an audience.
+    /// Returns whether the analysis of the starting state (such as who can win an election) is hidden because the
+    /// presenter has not revealed it yet.
     #[doc(hidden)]
     #[must_use]
     pub const fn hides_answers(&self) -> bool {
         self.is_presented && !self.state_editor.is_revealed
     }
 
-    /// A live scenario that only sets a state is a question, so it opens in the editor.
+    /// Opens the editor if the scenario is live and has a starting state but no faults or manual actions, because
+    /// such a scenario is an exercise about that state.
     pub(super) fn open_state_editor_if_question(&mut self) {
         let scenario = &self.scenario;
         self.state_editor.is_open = self.is_live()
@@ -73,7 +76,7 @@ impl Session {
         self.changed.moment = true;
     }
 
-    /// Follows a change of the scenario, which makes it a new question.
+    /// Revalidates the starting state after the scenario has changed, and hides its analysis from the audience again.
     pub(super) fn update_state_editor(&mut self) {
         let fits = self.playback.wanted == Time(0) && self.scenario.entry.state.is_some();
         self.state_editor = StateEditor {
@@ -142,7 +145,7 @@ impl Session {
         });
     }
 
-    /// The beginning of each log at the playhead. A log that starts with a snapshot counts as empty.
+    /// Returns the first entries of each node's log at the playhead. A log that starts with a snapshot counts as empty.
     fn logs_on_show(&self) -> Vec<Vec<Term>> {
         let run = self.first.run();
         let has_ballots = run.spec().epoch.kind == ArgKind::Ballot;
@@ -155,7 +158,8 @@ impl Session {
         self.scenario.nodes().map(log).collect()
     }
 
-    /// Changes the state and returns to time zero. `apply` finds a log and a state for every node.
+    /// Edits the starting state and rewinds to time zero. The scenario passed to `apply` has a log and a state for
+    /// every node.
     fn edit_state(&mut self, apply: impl FnOnce(&mut Scenario)) {
         self.state_editor.is_open = true;
         self.edit_by(Scope::Run, None, |before, _| {
@@ -179,7 +183,8 @@ impl Session {
     }
 }
 
-/// Replacing one row corrects a question. Replacing more begins another one, without the old leader, terms and promises.
+/// Replaces the logs or proposals. A change to one row is treated as a correction. A change to several rows starts
+/// a new exercise, and so resets the leader, terms and promises.
 fn replace_rows(scenario: &mut Scenario, rows: Typed) {
     let before = Typed::rows(scenario);
     set_rows(scenario, rows);
@@ -196,7 +201,7 @@ fn set_rows(scenario: &mut Scenario, rows: Typed) {
         Typed::Logs(logs) => logs.len(),
         Typed::Proposals(proposals) => proposals.len(),
     };
-    // A single row is a question about one node, and not a cluster of one.
+    // A single row describes one node, and does not shrink the cluster to that node.
     if count > 1 {
         set_nodes(scenario, scenario.weights.len() - scenario.stateful_nodes().len() + count);
         scenario.fit_topology();

@@ -1,4 +1,4 @@
-//! Keeps the narrator and the reader's goals in step with the run.
+//! Keeps the narrator and the reader's goals in sync with the run.
 
 use super::narrator::{Answer, Lesson, Narrator, Standing, Trial};
 use super::{Lab, SLICE, Selection, Session, Side};
@@ -10,13 +10,13 @@ use std::rc::Rc;
 #[cfg(test)]
 mod tests;
 
-/// The time by which a replay begins before the first difference between two runs.
+/// How long before the first difference between two runs a replay starts.
 const LEAD_IN: Span = Span::ms(15);
-/// The wall time in which a run plays up to the moment that proves a goal, in µs.
+/// The wall-clock time taken to play up to the point where a goal is reached, in µs.
 const PROOF_US: f64 = 4e6;
 
 impl Session {
-    /// The narrator, and the lab with the focus, of which it tells.
+    /// Borrows the narrator and the focused run together.
     pub(super) fn narration(&mut self) -> (&mut Narrator, &mut Lab) {
         let lab = match (self.focus, &mut self.second) {
             (Side::Second, Some(second)) => second,
@@ -25,7 +25,7 @@ impl Session {
         (&mut self.narrator, lab)
     }
 
-    /// Makes the tale again, as the run with the focus is another one.
+    /// Rebuilds the narration after the focused run has changed.
     pub(super) fn tell_anew(&mut self) {
         self.untold = false;
         if self.is_live() {
@@ -49,7 +49,7 @@ impl Session {
         self.compare(&mut || false);
         let beat = self.task.as_ref().map(|task| task.beat);
         if self.first.coming.is_some() && beat == self.trial.as_ref().map(|trial| trial.beat) {
-            // The old run stays on show, and so does its result.
+            // The old run is still displayed, so keep its result.
             return;
         }
         let was_proving = self.is_proving();
@@ -67,7 +67,7 @@ impl Session {
         let census = Census::of(&goal.claims, run);
         self.trial = Trial::of(task, &self.scenario, &census, run);
         self.narrator.outcome = self.trial.as_ref().and_then(|trial| Standing::of(task, trial, &census, run));
-        // The picture shows the moment that proves the goal.
+        // Show the point at which the goal is reached.
         let is_news = was_open && task.aside.is_none() && self.trial.as_ref().is_some_and(Trial::is_reached);
         let wanted = goal.claims.iter().filter(|claim| is_news && claim.at_least > 0);
         let proof = wanted.filter_map(|claim| claim.comes_true(&census, run, 0)).map(|(at, ..)| at).max();
@@ -83,14 +83,15 @@ impl Session {
         }
     }
 
-    /// Whether the run plays up to the moment that proves the reader's goal, which is reached only then.
+    /// Returns whether the run is playing up to the point where the reader's goal is met. The goal only counts as
+    /// reached once playback gets there.
     #[doc(hidden)]
     #[must_use]
     pub const fn is_proving(&self) -> bool {
         self.playback.playing && self.playback.proof.is_some()
     }
 
-    /// Lets wall time pass on the way to that moment.
+    /// Advances playback towards the point where the goal is reached.
     pub(super) fn prove(&mut self, wall_ms: f64, (until, ratio): (Time, f64)) {
         let at = self.playback.advance(wall_ms, ratio).min(until);
         self.go(Moment::Time(at));
@@ -100,8 +101,8 @@ impl Session {
         }
     }
 
-    /// Tells what belongs to the moment on show. An unanswered question stops the run and goes back to its
-    /// moment.
+    /// Discards deferred actions and updates the narrator after a seek. If the seek skipped an unanswered question,
+    /// playback returns to that question and pauses.
     pub(super) fn land(&mut self) {
         self.later.clear();
         self.land_at_barrier();
@@ -118,7 +119,7 @@ impl Session {
         self.arrive();
     }
 
-    /// Tells what belongs to the moment on show, also beyond an unanswered question.
+    /// Moves the narrator to the playhead, even past an unanswered question.
     pub(super) fn arrive(&mut self) {
         if self.puts_off(Self::arrive) {
             return;
@@ -128,21 +129,21 @@ impl Session {
         self.playback.playing &= !self.is_asked();
     }
 
-    /// Whether the run waits for an answer.
+    /// Returns whether playback is waiting for the reader to answer a question.
     #[must_use]
     pub fn is_asked(&self) -> bool {
         self.narrator.question(&self.focused().scenario).is_some()
     }
 
-    /// Goes to another stop of the tale at a person's request. A goal is left only if it is reached or
-    /// nothing was tried for it.
+    /// Moves `by` narration steps at the user's request. The current goal is only left if it is reached or has not
+    /// been attempted.
     pub(super) fn turn(&mut self, by: i32) {
         if !self.later.is_empty() || self.task.is_some() && self.first.coming.is_some() {
-            // The tale, or whether the goal is reached, is not known yet.
+            // The narration or the goal's result is not known yet.
             return self.when_computed(move |session| session.turn(by));
         }
         if self.recording().is_some() {
-            // While a solution is being recorded, the tale is only a way to look at the run.
+            // While a solution is being recorded, the narration is only used to navigate the run.
             self.tell(by);
             return;
         }
@@ -153,7 +154,7 @@ impl Session {
                 self.seek(until);
                 return self.arrive();
             } else if self.playback.playing {
-                // Skips a sentence of the replay; the goal stays.
+                // Skip a caption of the replay without leaving the goal.
                 self.tell(by);
                 return;
             }
@@ -168,9 +169,10 @@ impl Session {
         self.turn_in_story(by);
     }
 
-    /// Goes on from a goal that was just left; `next` is the beat after it.
+    /// Continues after leaving a goal. `next` is the index of the following story step.
     fn turn_from_goal(&mut self, by: i32, next: Option<usize>) {
-        // The workbench shows no goals in its tale, but somebody who was at a goal continues with the next one.
+        // The narration in the Details view omits goals, but a reader who was at a goal still continues with the
+        // next one.
         let goal = next.filter(|next| self.scenario.goals().any(|(beat, _)| beat == *next));
         match goal.filter(|_| by > 0 && !self.narrator.reader.answers) {
             Some(goal) => {
@@ -183,7 +185,7 @@ impl Session {
 
     fn turn_in_story(&mut self, by: i32) {
         if by > 0 && self.is_asked() {
-            // For somebody who presents, the next step shows the answer.
+            // Stepping forward reveals the answer, which is what a presenter needs.
             let (narrator, lab) = self.narration();
             narrator.answer(&lab.scenario, Answer::Shown);
             return;
@@ -191,18 +193,19 @@ impl Session {
         self.tell(by);
     }
 
-    /// Leaves a goal, or a recording, and restores the run as it was before.
+    /// Ends the reader's attempt at a story goal, or the author's recording of its solution, and restores the
+    /// lesson's run.
     pub(super) fn leave_goal(&mut self) {
         self.stop_recording();
         self.forget_changes();
         if let Some(Lesson { beat, .. }) = self.task.take() {
             self.tell_anew();
-            // Until then the run on show may be the attempt, in which the story has other stops.
+            // Wait for the restored run, because the attempt's run has different narration steps.
             self.when_computed(move |session| session.narrator.return_to(beat));
         }
     }
 
-    /// A moment shortly before the run first differs from that of the lesson.
+    /// Returns a time shortly before the run first diverges from the lesson's original run.
     pub(super) fn parting(&self) -> Time {
         let start = self.scenario.start;
         let Some(task) = &self.task else { return start };
@@ -213,7 +216,7 @@ impl Session {
         };
         let mut parts = differs(&task.records, 0);
         if task.records.is_empty() {
-            // The attempt came by a link, so the lesson is computed, up to the first difference.
+            // The attempt was opened from a link, so simulate the original lesson up to the first difference.
             let (mut before, mut goes_on) = (task.scenario.run(), true);
             while goes_on && parts.is_none() {
                 let compared = before.trace().records().len();
@@ -233,12 +236,12 @@ impl Session {
         }
     }
 
-    /// Goes `by` stops forward in the tale, or back if negative.
+    /// Moves `by` narration steps forward, or back if negative.
     fn tell(&mut self, by: i32) {
         let (narrator, lab) = self.narration();
         let Some(to) = narrator.go(by, lab) else {
             if by > 0 {
-                // After the last stop, the run goes to its end.
+                // After the last step, seek to the end of the run.
                 self.playback.playing = false;
                 self.seek(self.run().end());
             }
@@ -261,7 +264,7 @@ impl Session {
 
     /// Begins a goal of the open scenario's story.
     pub(super) fn begin_goal(&mut self, beat: usize) {
-        // Once something is changed, a number could mean another message.
+        // Replace message numbers with names, because an edit could change which message a number refers to.
         let scenario = self.with_names().map_or_else(|| Rc::clone(&self.scenario), Rc::new);
         if scenario.goals().any(|(known, _)| known == beat) {
             (self.scenario, self.gesture) = (Rc::clone(&scenario), None);
@@ -270,11 +273,11 @@ impl Session {
         }
     }
 
-    /// Continues with a goal of the opened scenario's story, if the open one is an attempt at it.
+    /// Resumes a goal of the original scenario's story, if the current scenario is a valid attempt at it.
     pub(super) fn try_goal(&mut self, beat: usize) {
         let mut lesson = Lesson::new(Rc::clone(&self.opened), beat);
         if lesson.goal().is_some() && lesson.fixed(&self.scenario).is_none() {
-            // A secret solution that was opened by its address does not count as shown to the reader.
+            // A secret solution that was opened by URL does not count as revealed to the reader.
             let shown = lesson.goal().filter(|goal| !goal.secret);
             let solved = shown.and_then(|goal| lesson.scenario.solved(goal));
             let is_solved = solved.is_some_and(|solved| solved.unsaid() == self.scenario.unsaid());
@@ -284,7 +287,7 @@ impl Session {
         }
     }
 
-    /// Applies the solution of the present goal.
+    /// Applies the solution of the current goal.
     pub(super) fn solve(&mut self) {
         let solved = self.task.as_ref().and_then(|task| task.scenario.solved(task.goal()?));
         if let (Some(solved), Some(task)) = (solved, &mut self.task) {
@@ -294,7 +297,8 @@ impl Session {
         }
     }
 
-    /// Lets wall time pass for the narrator: either the sentence stays, or the run moves on to the next stop.
+    /// Advances narrated playback by `wall_ms`. It waits while a caption is being read, and then plays towards the
+    /// next step.
     pub(super) fn tell_on(&mut self, wall_ms: f64) {
         if self.narrator.stands(wall_ms) {
             return;

@@ -1,11 +1,12 @@
-//! The title of a changed copy in its link. The copy has none of its own, so the link names it after its original.
+//! Titles for edited scenarios in share links. An edited scenario has no title of its own, so it is named after its
+//! original.
 
 use super::Session;
 use crate::model::said;
 use crate::scenario::{Scenario, TITLE_MAX, Words};
 use std::rc::Rc;
 
-/// The title for changed copies of a scenario.
+/// Returns the original's title with the suffix “(variant)”.
 fn title(original: &Scenario) -> Words {
     Words::each(|lang| {
         let (title, end) = (original.title.own(lang), said!(lang, "{title} (variant)", title = ""));
@@ -21,7 +22,7 @@ fn is_variant(scenario: &Scenario, original: &Scenario) -> bool {
     scenario.entry == original.entry && scenario.unsaid() != original.unsaid()
 }
 
-/// A scenario as it goes into a link: a changed copy without a title is named after its original.
+/// Prepares a scenario for a share link. An edited scenario without a title is named after its original.
 #[must_use]
 pub fn titled(scenario: &Scenario, original: &Scenario) -> Scenario {
     let mut titled = scenario.clone();
@@ -32,7 +33,7 @@ pub fn titled(scenario: &Scenario, original: &Scenario) -> Scenario {
 }
 
 impl Session {
-    /// Makes the open scenario a copy of this original, without the title that its link gave it.
+    /// Sets the original of the open scenario, and removes the title that was generated for its link.
     pub(super) fn made_from(&mut self, original: Scenario) {
         if self.scenario.title == title(&original) && is_variant(&self.scenario, &original) {
             Rc::make_mut(&mut self.scenario).title = Words::default();

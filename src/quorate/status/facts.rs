@@ -1,4 +1,4 @@
-//! Reads the facts about a moment from the summary, the roles and the rounds.
+//! Derives the facts about the cluster at the playhead from the run summary, the node roles and the rounds.
 
 use super::{Facts, Now, Sides, State};
 use crate::catalogue::Problem;
@@ -6,11 +6,12 @@ use crate::model::{NodeId, NodeSet, OutageCause, Span, Time};
 use crate::sim::{Health, Kind, NodeFrame, Sieve, Timeout};
 use crate::verdict::{Connectivity, Impairment, OutagePhase, RequestOutcome, RunResult, Tenure};
 
-/// The age from which a successful request no longer shows that requests succeed.
+/// A successful request that is older than this no longer shows that the cluster is serving.
 const EVIDENCE_MAX: Span = Span::ms(1_000);
-/// The number of latest requests that are examined.
+/// The maximum number of recent requests to examine.
 const REQUESTS_MAX: usize = 64;
-/// The failures in a row from which requests count as failing. A single one may only have gone to the wrong node.
+/// The number of consecutive failures after which requests count as failing. A single failure may only mean that
+/// the client asked the wrong node.
 const FAILURES_LEAST: usize = 2;
 /// The number 0.01 in the fixed-point format of averaging nodes.
 const HUNDREDTH: f64 = (crate::model::Mass::UNIT / 100) as f64;
@@ -23,7 +24,7 @@ impl Now<'_> {
         let claimants = self.running(|node| node.leads && has_office(node));
         let has_led = self.window.has_led
             || self.summary.leaders.first().is_some_and(|first| first.from.1 <= self.frame.event);
-        // A script has the role of a leader, whether or not it uses it.
+        // Every script declares a leader role, even if it never uses it.
         let needs_leader =
             roles.iter().any(|role| role.is_office()) && (has_led || !self.scenario.has_script());
         let connectivity = Connectivity::within(self.run, self.window, needs_leader, at);
@@ -85,7 +86,8 @@ impl Now<'_> {
         }
     }
 
-    /// The sides of a partition. A Byzantine node and its twin can be on both, so such a run has none.
+    /// Returns the sides of the current partition. Returns `None` if the run has twins, because a Byzantine node
+    /// can be on both sides.
     fn sides(&self, connectivity: &Connectivity<'_>) -> Option<Sides> {
         let [available, others] =
             connectivity.sides(&self.summary.shards).filter(|_| self.scenario.twins.is_empty())?;
@@ -94,13 +96,13 @@ impl Now<'_> {
         Some(Sides { available, excluded, votes: margin.map(|(votes, _, total)| (votes, total)) })
     }
 
-    /// The timeouts of clients up to now.
+    /// Returns the client timeouts up to the playhead.
     fn timeouts(&self) -> &[Timeout] {
         let all = self.run.history().timeouts();
         &all[..all.partition_point(|timeout| timeout.at <= self.frame.at)]
     }
 
-    /// The node that was asked last before the latest timeout.
+    /// Returns the node that was sent the last request before the latest client timeout.
     fn last_unanswering(&self) -> Option<NodeId> {
         let (trace, at) = (self.run.trace(), self.timeouts().last()?.at);
         let call =
@@ -108,7 +110,7 @@ impl Now<'_> {
         Some(trace.records()[call].node)
     }
 
-    /// The running nodes that pass a test.
+    /// Returns the running nodes that satisfy `is_wanted`.
     pub(super) fn running(&self, is_wanted: impl Fn(&NodeFrame) -> bool) -> NodeSet {
         let nodes = self.frame.nodes.iter();
         nodes.filter(|node| node.health == Health::Up && is_wanted(node)).map(|node| node.id).collect()
@@ -119,14 +121,15 @@ impl Now<'_> {
         self.summary.impairments.iter().filter(|fault| fault.from <= self.frame.at)
     }
 
-    /// The shard and the present phase of an outage, if there is one.
+    /// Returns the shard and phase of the outage at the playhead, if there is one.
     fn outage(&self) -> Option<(NodeSet, OutagePhase)> {
         let outage = self.summary.outages.iter().rfind(|outage| outage.covers(self.frame.at))?;
         outage.phases.iter().rfind(|phase| phase.from.0 <= self.frame.at).map(|phase| (outage.shard, *phase))
     }
 
-    /// What a shard lacks although the summary has no outage. A request that collected some of its votes before the last fault
-    /// refutes an outage there, but does not show that a new one can succeed.
+    /// Returns an outage that follows from the connectivity but is missing from the summary. The summary dismisses
+    /// an outage if any write succeeds, but a write that collected votes before the last fault does not show that a
+    /// new write can succeed.
     fn unrefuted_lack(&self, connectivity: &Connectivity<'_>) -> Option<(NodeSet, OutagePhase)> {
         let since = self.past_faults().map(|fault| fault.from).max()?;
         let (shard, cause) =
@@ -138,7 +141,8 @@ impl Now<'_> {
             .then(|| (shard, OutagePhase { from: (since, self.run.trace().events_until(since)), cause }))
     }
 
-    /// The state of a moment that is not about requests.
+    /// Returns the cluster's service state if a violation, an averaging protocol's result or a chosen value
+    /// determines it, regardless of client requests.
     fn result(&self) -> Option<State> {
         let (at, event) = (self.frame.at, self.frame.event);
         if let Some(index) = self.run.violations().iter().position(|own| own.at == at && own.event <= event) {
@@ -168,13 +172,13 @@ impl Now<'_> {
         self.past_faults().map(|fault| fault.from).chain(leader).chain(outage).max().unwrap_or_default()
     }
 
-    /// What the latest writes show.
+    /// Infers from the outcomes of recent writes whether the cluster is serving requests or failing.
     fn evidence(&self) -> State {
         let (now, all) = (self.frame.at, &self.summary.requests);
         let changed = self.last_change();
         let sent = &all[..all.partition_point(|one| one.operation.called <= now)];
         let latest = sent.iter().rev().take(REQUESTS_MAX).filter(|one| one.is_write());
-        // A motion that is rejected has been decided all the same.
+        // A rejected motion still counts as decided.
         let may_vote_no = self.scenario.entry.about.solves == [Problem::Vote];
         let (mut success, mut failures) = (None, Vec::new());
         for (request, at) in latest.filter_map(|one| Some((one, one.ended().filter(|at| *at <= now)?))) {

@@ -1,7 +1,8 @@
-//! What is true of a live run at the playhead: who leads, whether requests succeed, and otherwise what is missing.
+//! The status of a live run at the playhead: which node leads, whether requests succeed and, if not, why.
 //!
-//! The facts come from the summary of the run so far, and never from the recovery check, which sees the future. Requests
-//! are only said to succeed if one has done so since the last fault, outage or change of leader.
+//! The facts come from the summary of the run so far. The recovery check is not used, because it simulates the
+//! future. Requests are only reported as succeeding if one has succeeded since the last fault, outage or leader
+//! change.
 //!
 //! Only the last few seconds are summarised (`verdict::Recent`), so the cost does not grow with the run. A status must
 //! be both true and readable, so playback waits if the status would otherwise change within 1.5 seconds.
@@ -26,44 +27,44 @@ use crate::scenario::{Scenario, Words};
 use crate::sim::{Cluster, Frame};
 use crate::verdict::{ImpairmentKind, RunSummary, Window};
 
-/// The main fact about a moment.
+/// The overall state of the cluster at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// No node has been the leader yet.
     Starting,
-    /// Nothing is known to be missing, but no request has shown that yet.
+    /// There is no known outage, but no request has confirmed that the cluster works.
     Unconfirmed,
     /// Requests succeed.
     Serving,
-    /// Nothing is known to be missing, but requests keep failing.
+    /// There is no known outage, but requests keep failing.
     Failing,
-    /// No node has what it needs for a new request.
+    /// No node can complete a new request.
     Outage(OutageCause),
-    /// The one value of the run has been chosen.
+    /// A single-value protocol has chosen this value.
     Chosen(Value),
-    /// The number on which all running nodes agree, in hundredths; `None` while they differ.
+    /// The average on which all running nodes agree, in hundredths, or `None` while their values differ.
     Averaging(Option<i64>),
-    /// The violation with this index happens at this very moment.
+    /// The violation with this index happens exactly at the playhead.
     Violated(usize),
 }
 
-/// The two sides of a partition, of which only one has what it needs.
+/// The two sides of a partition, only one of which can serve requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Sides {
-    /// The servers that carry on.
+    /// The servers on the side that stays available.
     pub available: NodeSet,
-    /// The other running servers.
+    /// The running servers on the side of the partition that cannot serve requests.
     pub excluded: NodeSet,
-    /// The votes of the available side, and of all nodes, if votes decide.
+    /// The available side's votes and the total votes, if quorums are based on votes.
     pub votes: Option<(u32, u32)>,
 }
 
-/// The facts about a moment. They are coarse, so that they rarely change.
+/// The facts about the cluster at the playhead. They are coarse, so that they rarely change.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Facts {
-    /// The main fact.
+    /// The overall state of the cluster.
     pub state: State,
     /// The running leaders, other than the stale ones.
     pub leaders: NodeSet,
@@ -73,35 +74,36 @@ pub struct Facts {
     pub faults: Vec<ImpairmentKind>,
     /// The sides of a partition.
     pub sides: Option<Sides>,
-    /// The running participants that an outage keeps in doubt.
+    /// The running transaction participants that cannot learn whether to commit or abort because of an outage.
     pub in_doubt: NodeSet,
-    /// The shard that has an outage, if there are several.
+    /// The shard that has an outage, if the cluster has several shards.
     pub shard: Option<NodeSet>,
-    /// What a new round would lack, once a value has been chosen.
+    /// Why a new proposal round could not succeed under the current faults. It is only set after a value has been
+    /// chosen.
     pub lack: Option<OutageCause>,
     /// Whether requests are failing, and the last one to time out was sent to a node that is stopped or excluded.
     pub is_misdirected: bool,
-    /// A round that has failed for lack of a quorum under the present faults, as a clause.
+    /// A clause that describes a round that failed to reach a quorum under the current faults.
     pub failed_round: Option<Words>,
     /// The index of the first violation, if it has happened by now.
     pub violation: Option<usize>,
 }
 
-/// The facts about a moment, and what the page says about them.
+/// The facts about a live run at the playhead, and the text that the page displays for them.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Status {
-    /// The facts.
+    /// The facts from which the text is generated.
     pub facts: Facts,
-    /// The main sentence. Like the detail, it has the IDs of nodes.
+    /// The main sentence. Like `detail`, it refers to nodes by ID.
     pub headline: Words,
-    /// The sentences below it.
+    /// The sentences below the headline.
     pub detail: Words,
-    /// What to try next.
+    /// The action that the sandbox suggests to the user next, such as crashing the leader.
     pub suggestion: Suggestion,
 }
 
-/// A moment of a live run.
+/// The inputs from which the status at the playhead is computed.
 struct Now<'a> {
     scenario: &'a Scenario,
     layout: &'a Layout,

@@ -1,6 +1,7 @@
-//! The steps in which a live run is presented: each round's start, answers and result, and each fault or change of role.
+//! The steps at which a live run pauses in Present mode: each round's start, replies and result, and each fault or
+//! role change.
 //!
-//! A caption is read from the trace up to the playhead only, so it cannot give away a later step.
+//! Captions only use the trace up to the playhead, so they cannot reveal a later step.
 
 use crate::model::picture::Layout;
 use crate::model::{Lang, NodeSet, Notice, Span, Text, Time, Tone, said};
@@ -12,24 +13,25 @@ use crate::view::sequence::{Texts, window};
 use crate::view::{has_sentence, names, of_record};
 use std::ops::{Range, RangeInclusive};
 
-/// The time before a timeout at which the run waits. Timeouts are random, so an audience must see the timers to predict one.
+/// How long before a timeout the run pauses. Timeouts are random, so the audience needs to see the timers to
+/// predict which one fires.
 const COUNTDOWN: Span = Span::ms(10);
-/// The most timers that a caption lists.
+/// The maximum number of timers that a caption lists.
 const TIMERS_MAX: usize = 7;
 /// The pages of the trace that are read before a step, to find the start of the rounds in progress.
 const LOOKBACK_PAGES: f64 = 0.5;
 
-/// What has just happened in a live run.
+/// The caption for one step of a live run in Present mode.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LiveStep {
-    /// The event in which it happened.
+    /// The number of the step's event.
     pub event: u32,
     /// The node that acted, and the sender of the message that it handled.
     pub nodes: NodeSet,
-    /// What the node did, and why. It has the IDs of nodes.
+    /// A sentence that says what the node did and why. It refers to nodes by ID.
     pub headline: Words,
-    /// What else it did, or the tally of its round so far.
+    /// A sentence about the node's next action, or the tally of its round so far.
     pub detail: Words,
 }
 
@@ -37,7 +39,7 @@ fn records_of(run: &dyn Cluster, events: &RangeInclusive<u32>) -> Range<usize> {
     run.trace().records_until(events.start().saturating_sub(1))..run.trace().records_until(*events.end())
 }
 
-/// The rounds that reach into some records, without heartbeats and without anything after these records.
+/// Returns the rounds that overlap `records`, excluding heartbeats and all later records.
 fn rounds_until(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
     Rounds::of(run, window::back(run, records.start, LOOKBACK_PAGES)..records.end)
 }
@@ -46,7 +48,7 @@ fn notice(run: &dyn Cluster, record: &Record) -> Notice {
     run.trace().notice(record, run.spec())
 }
 
-/// The events in a range that are steps.
+/// Returns the events in the range that count as presentation steps.
 pub(crate) fn among(run: &dyn Cluster, events: RangeInclusive<u32>) -> Vec<u32> {
     let (records, rounds) = (records_of(run, &events), std::cell::OnceCell::new());
     let is_step = |event: &u32| {
@@ -64,7 +66,7 @@ fn is_step(run: &dyn Cluster, all: &Rounds, event: u32) -> bool {
     let refuses = |record: &Record| {
         record.sends().is_some_and(|message| run.spec().messages[usize::from(message.code)].tone == Tone::No)
     };
-    // Such as the rejection of a heartbeat, when its sender has stepped down already.
+    // For example, a node ignores a rejected heartbeat if it has already stepped down.
     let is_ignored = |message: &Message| {
         message.round.is_none()
             && refuses(&run.trace().records()[message.sent])
@@ -77,7 +79,7 @@ fn is_step(run: &dyn Cluster, all: &Rounds, event: u32) -> bool {
         && (notice(run, cause) > Notice::Routine || records.iter().any(refuses))
         && (is_told(Notice::Step) || records.iter().all(|record| record.rule().is_none()))
         && !arrival(all, &places).is_some_and(|message| is_late(all, message) || is_ignored(message));
-    // The audience has seen the answer leave, and would otherwise count it.
+    // Show a lost reply, because the audience saw it being sent and would otherwise count it.
     let loses_answer = |message: &Message| {
         let is_missed = loss(cause).is_some_and(|why| why == Loss::Down || !is_late(all, message));
         is_missed && message.round.is_some() && matches!(message.part, Part::Grant | Part::Refusal)
@@ -102,7 +104,7 @@ fn loss_sentence(why: Loss) -> Text {
     }
 }
 
-/// Whether a node takes another role in some records, and not just another epoch.
+/// Returns whether a node changes its role, and not only its epoch, within the given records.
 fn takes_new_role(run: &dyn Cluster, places: &Range<usize>) -> bool {
     let records = run.trace().records();
     let role =
@@ -113,7 +115,7 @@ fn takes_new_role(run: &dyn Cluster, places: &Range<usize>) -> bool {
     })
 }
 
-/// The time at which the run waits before a step, if that step is the timeout of a timer in the diagram.
+/// Returns the time at which to pause before `step`, if that step is the expiry of a timer shown in the diagram.
 pub(crate) fn countdown_to(run: &dyn Cluster, step: u32) -> Option<Time> {
     let cause = run.trace().event(step).first()?;
     let Detail::Timer { timer } = cause.detail() else { return None };
@@ -121,7 +123,8 @@ pub(crate) fn countdown_to(run: &dyn Cluster, step: u32) -> Option<Time> {
     cause.at().0.checked_sub(COUNTDOWN.0).filter(|_| is_shown).map(Time)
 }
 
-/// Lists the timers if one is about to run out. They are in the order of the nodes, so that the audience finds the first.
+/// Returns a step that lists the timers, if one is about to expire. They are listed in node order, so that the
+/// audience has to work out which fires first.
 fn countdown(frame: &Frame) -> Option<LiveStep> {
     let up = frame.nodes.iter().filter(|node| node.health == Health::Up);
     let timers: Vec<_> =
@@ -150,14 +153,15 @@ fn arrival<'a>(all: &'a Rounds, records: &Range<usize>) -> Option<&'a Message> {
     all.messages.iter().rfind(|message| message.end == Some(records.start))
 }
 
-/// The round that begins in some records. Where a protocol declares its rounds, other broadcasts are mostly retries.
+/// Returns the round that starts within `records`. If the protocol declares its rounds, other broadcasts are
+/// ignored because they are mostly retries.
 fn begun<'a>(run: &dyn Cluster, all: &'a Rounds, records: &Range<usize>) -> Option<&'a Round> {
     all.rounds.iter().find(|round| {
         records.contains(&round.start) && (round.kind.is_some() || run.spec().rounds.is_empty())
     })
 }
 
-/// Whether a reply no longer matters, because its round has ended. Those that repair a log still do.
+/// Returns whether a reply no longer matters because its round has ended. Replies that repair a log still matter.
 fn is_late(all: &Rounds, message: &Message) -> bool {
     let Some(round) = message.round.map(|round| &all.rounds[round]) else { return false };
     let end = round.tallies.iter().find(|tally| tally.node == message.to).and_then(|tally| tally.end);
@@ -175,7 +179,7 @@ pub(crate) fn last_event(run: &dyn Cluster, step: u32) -> u32 {
     among(run, step + 1..=last).first().map_or(last, |next| next - 1)
 }
 
-/// The step at the playhead, if there is one.
+/// Returns the event number of the presentation step at the playhead, if there is one.
 pub(crate) fn current(run: &dyn Cluster, frame: &Frame) -> Option<u32> {
     let trace = run.trace();
     // The playhead is a microsecond past a repair that was just made.
@@ -185,7 +189,7 @@ pub(crate) fn current(run: &dyn Cluster, frame: &Frame) -> Option<u32> {
     })
 }
 
-/// Describes the step at the playhead. A violation is left to the status.
+/// Describes the step at the playhead. Returns `None` for a violation, which the status describes instead.
 pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
     let Some(event) = current(run, frame) else { return countdown(frame) };
     if run.violations().iter().any(|violation| violation.event == event) {
@@ -200,7 +204,7 @@ pub(super) fn describe(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Opt
         let told = records.iter().enumerate().skip(first).filter(|(_, record)| has_sentence(record, run));
         told.max_by_key(|(_, record)| (notice(run, record), of_record(record, run, Lang::En).text.len()))
     };
-    // A new role matters most, and the rule that leads to it comes before what the node does in that role.
+    // A role change matters most, so prefer the rule that caused it over the node's actions in the new role.
     let has_new_role = takes_new_role(run, &places);
     let main = main_from(0).and_then(|(index, best)| {
         let is_equal = |record| has_sentence(record, run) && notice(run, record) == notice(run, best);

@@ -1,4 +1,5 @@
-//! Chooses one thing to try next: a repair if anything is broken, or else the first experiment that has not been made.
+//! Suggests what to try next in the sandbox: a repair if a fault is active, or otherwise the first experiment that
+//! the user has not tried.
 
 use super::{Facts, Now, State};
 use crate::catalogue::Problem;
@@ -17,24 +18,24 @@ pub enum Suggestion {
     Resume(NodeId),
     /// End the stall of a node's disk.
     RepairDisk(NodeId),
-    /// Promote a replica, with the code of the timer that stands for that command.
+    /// Promote a replica. The second field is the code of the timer that represents this command.
     Promote(NodeId, u8),
-    /// Point a server at the latest primary, in the same way.
+    /// Make a server follow the latest primary. The second field is the code of the timer that represents this command.
     Follow(NodeId, u8),
     /// Cut these nodes off.
     Split(NodeSet),
-    /// End all faults of the network.
+    /// End all network faults.
     Heal,
     /// Give a node more votes.
     AddVote(NodeId),
     /// Propose another value through a node.
     Propose(NodeId),
-    /// Start again.
+    /// Restart the run from time zero, without faults or manual actions.
     StartAgain,
 }
 
 impl Suggestion {
-    /// The weight that is suggested. Among five nodes, it lets two outvote three.
+    /// The suggested weight for a node. With it, two of five nodes can outvote the other three.
     pub const VOTES: u64 = 3;
 }
 
@@ -76,7 +77,7 @@ impl Now<'_> {
         let has_votes = weights_matter(self.run.spec(), self.layout) && self.scenario.quorums.is_none();
         let heavy =
             self.scenario.heaviest().filter(|node| has_votes && self.scenario.weights[node.index()] > 1);
-        // A partition shows best what other weights or thresholds do.
+        // A partition best demonstrates the effect of changed weights or thresholds.
         let is_reconfigured = heavy.is_some()
             || (0..self.scenario.thresholds.len()).any(|phase| self.scenario.is_pinned(phase));
         let first = heavy.or(leader).or(voters.iter().next()).filter(|_| voters.len() > 1);
@@ -91,7 +92,8 @@ impl Now<'_> {
         }
     }
 
-    /// The next step of a failover, if only an operator can make it: promote the longest log, and then repoint the others.
+    /// Suggests the next step if failover is manual: promote the replica with the longest log, and then make the
+    /// others follow it.
     fn manual_failover(&self, facts: &Facts) -> Option<Suggestion> {
         let (nodes, spec) = (&self.frame.nodes, self.run.spec());
         if !self.layout.promotes || nodes.iter().any(|node| self.run.inspect(node.id).log.is_none()) {
@@ -108,7 +110,7 @@ impl Now<'_> {
         Some(Suggestion::Follow(behind.iter().next()?, spec.timer(FOLLOW)?))
     }
 
-    /// The running proposers take turns. If any nodes have no votes, only those propose.
+    /// Picks the next running proposer in round-robin order. If some nodes have no votes, only they are proposers.
     fn next_proposer(&self) -> Option<NodeId> {
         let proposers = self.running(|node| node.weight == 0 || !self.scenario.weights.contains(&0));
         let sent = self.run.history().operations().partition_point(|one| one.called <= self.frame.at);

@@ -1,4 +1,4 @@
-//! Keeps the summary and the status of a live run, and computes them only when they can have changed.
+//! Caches the summary and status of a live run, and recomputes them only when they may have changed.
 
 use super::{LiveStep, Now, Status};
 use crate::model::late::{Functions, Late};
@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame};
 use crate::verdict::{Recent, RunSummary};
 
-/// The code that the first download of the page does without.
+/// Lazily loaded functions that are not in the initial wasm download.
 struct Later {
     follow: fn(&mut Tracker, &Scenario, &Layout, &dyn Cluster, &Frame) -> Option<Status>,
     describe: fn(&Layout, &dyn Cluster, &Frame) -> Option<LiveStep>,
@@ -19,7 +19,7 @@ impl Functions for Later {
 
 static LATER: Late<Later> = Late::empty();
 
-/// Makes the status available in a page that is split into parts.
+/// Registers the status functions in a build whose wasm is split into parts.
 pub fn fill() {
     LATER.fill();
 }
@@ -28,7 +28,8 @@ pub fn fill() {
 pub(crate) struct Tracker {
     recent: Option<Recent>,
     status: Option<Status>,
-    /// The event that the status is about, and whether a violation happens just then; `None` if the run was replaced.
+    /// The event for which the status was computed, and whether a violation happens at that time. It is `None`
+    /// after the run is replaced.
     key: Option<(u32, bool)>,
 }
 
@@ -41,12 +42,13 @@ impl Tracker {
         Some(&self.recent.as_ref()?.summary)
     }
 
-    /// Notes that the run is being replaced. The old status stays until the new run is there.
+    /// Marks the status as outdated because the run is being replaced. The old status is kept until the new run is
+    /// ready.
     pub(crate) const fn invalidate(&mut self) {
         self.key = None;
     }
 
-    /// Follows the run to a moment, and returns the previous status if the sentences have changed.
+    /// Updates the status for `frame`, and returns the previous status if its text has changed.
     pub(crate) fn update(
         &mut self,
         scenario: &Scenario,
@@ -57,12 +59,12 @@ impl Tracker {
         (LATER.get()?.follow)(self, scenario, layout, run, frame)
     }
 
-    /// The step at a moment, if there is one.
+    /// Describes the presentation step at `frame`, if there is one.
     pub(crate) fn step(layout: &Layout, run: &dyn Cluster, frame: &Frame) -> Option<LiveStep> {
         (LATER.get()?.describe)(layout, run, frame)
     }
 
-    /// Brings back the status that this moment had before the run grew.
+    /// Restores the status that was displayed before the run was extended.
     pub(crate) fn restore(&mut self, status: Status) {
         self.status = Some(status);
     }

@@ -1,4 +1,4 @@
-//! Puts the facts about a moment into words.
+//! Generates the status text from the facts.
 
 use super::{Facts, Now, Sides, State};
 use crate::catalogue::Problem;
@@ -8,10 +8,10 @@ use crate::scenario::{Scenario, Words};
 use crate::verdict::{ImpairmentKind, RunResult};
 use crate::view;
 
-/// The most faults that are listed.
+/// The maximum number of faults to list.
 const FAULTS_MAX: usize = 3;
 
-/// What a cluster is for, if it keeps a log. This is the headline until something goes wrong.
+/// Returns a sentence that introduces a log-replicating cluster. It is the headline until something goes wrong.
 #[must_use]
 pub fn introduction(scenario: &Scenario, lang: Lang) -> Option<String> {
     let count = scenario.weights.len();
@@ -19,7 +19,7 @@ pub fn introduction(scenario: &Scenario, lang: Lang) -> Option<String> {
         .then(|| said!(lang, "{count} servers keep copies of one log.", count))
 }
 
-/// Chooses between the singular and the plural of a clause about `{nodes}`; `None` if there are none.
+/// Fills in the singular or plural form of a clause about `{nodes}`, or returns `None` if `nodes` is empty.
 fn about(nodes: NodeSet, [one, many]: [Text; 2], lang: Lang) -> Option<String> {
     let text = if nodes.len() == 1 { one } else { many };
     (!nodes.is_empty()).then(|| text.with(lang, &[("nodes", &listed_with_and(nodes, lang))]))
@@ -39,7 +39,7 @@ fn sides(Sides { available, excluded, votes }: Sides, lang: Lang) -> String {
     }
 }
 
-/// The faults that the sides of a partition do not already show.
+/// Describes the active faults, except those that the description of the partition already covers.
 fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
     let (mut down, mut paused, mut clauses) = (NodeSet::EMPTY, NodeSet::EMPTY, Vec::new());
     for fault in &facts.faults {
@@ -63,7 +63,7 @@ fn faults(facts: &Facts, lang: Lang) -> Vec<String> {
 }
 
 impl Now<'_> {
-    /// The headline and the detail.
+    /// Returns the status headline and detail text.
     pub(super) fn wording(&self, facts: &Facts) -> [Words; 2] {
         let is_calm = self.past_faults().next().is_none()
             && facts.violation.is_none()
@@ -96,7 +96,7 @@ impl Now<'_> {
         [headline, detail]
     }
 
-    /// The clauses for requests that succeed, that cannot succeed, and of which that is not known.
+    /// Returns the protocol's clauses for three cases: requests succeed, cannot succeed, or are unconfirmed.
     fn requests(&self) -> [Text; 3] {
         match self.scenario.entry.about.solves {
             [Problem::Commit, ..] => [
@@ -199,7 +199,7 @@ impl Now<'_> {
         clauses.into_iter().map(|clause| sentence(clause, lang)).collect()
     }
 
-    /// Says what has become of the last proposal, if it is not the chosen one.
+    /// Describes the outcome of the last proposal, if a different value was chosen.
     fn outvoted(&self, facts: &Facts, lang: Lang) -> Option<String> {
         let State::Chosen(chosen) = facts.state else { return None };
         let last = self.summary.requests.iter().rfind(|one| one.operation.called <= self.frame.at)?.operation;

@@ -6,14 +6,14 @@ use crate::survive::import::{Imported, import};
 use crate::survive::model::{NODES_MAX, STEPS_MAX, Step};
 use serde_json::{Value, json};
 
-/// Answers for a cluster document or a configuration file, as JSON.
+/// Analyses a cluster file or a configuration file, and returns the result as JSON.
 ///
-/// `options` is empty or a JSON object. It may have `lang`, and `steps` such as
-/// `[{"stop": ["db-1"]}, {"lose": ["east", "10.0.0.5"]}]`. With steps, the answer is what holds after them; without, it is
-/// that of [`Survey::to_json`](super::Survey::to_json).
+/// `options` is empty or a JSON object. It may contain `lang`, and `steps` such as `[{"stop": ["db-1"]}, {"lose":
+/// ["east", "10.0.0.5"]}]`. With `steps`, the result describes the cluster after them. Otherwise, it is the output
+/// of [`Survey::to_json`](super::Survey::to_json).
 ///
 /// # Errors
-/// If the cluster or the options are refused.
+/// If the cluster or the options are invalid.
 pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
     let options = if options.trim().is_empty() { json!({}) } else { parse(options)? };
     let options = Place::root(&options).fields(&["lang", "steps"])?;
@@ -32,7 +32,7 @@ pub fn answer(text: &str, options: &str) -> Result<Value, Refusal> {
     Ok(with_notes(answer, &imported, lang))
 }
 
-/// The text of each assumption that is stored in a cluster and still open.
+/// Returns the text of each of the cluster's unconfirmed assumptions.
 #[cfg(feature = "cli")]
 pub(crate) fn assumptions(cluster: &super::model::Cluster) -> Vec<crate::scenario::Words> {
     let all = super::model::analysis::Analysis::of(cluster).map(|analysis| analysis.assumptions());

@@ -1,5 +1,5 @@
-//! Documents, links and names that open a cluster where a scenario is expected. What opens is the run of its most
-//! telling row, which carries the cluster.
+//! Accepts a real cluster wherever a scenario file, link or name is expected. The result is a scenario that
+//! contains the cluster and simulates the most informative row of its failure table.
 
 use super::import::{import, is_cluster};
 use super::model::Cluster;
@@ -8,13 +8,13 @@ use super::runs::best_moment;
 use crate::model::Time;
 use crate::scenario::{self, Refusal, Scenario};
 
-/// The first part of the names of the ready-made clusters: `cluster/two-sites`.
+/// The prefix of the built-in clusters' names, as in `cluster/two-sites`.
 pub(crate) const FAMILY: &str = "cluster/";
 
-/// A scenario, and the moment that its link names.
+/// The result of parsing a link: a scenario, and the playhead time if the link has one.
 type Opened = Result<Option<(Scenario, Option<Time>)>, Refusal>;
 
-/// As [`scenario::from_json`], but also takes all that [`import`] does.
+/// Like [`scenario::from_json`], but also accepts every format that [`import`] does.
 ///
 /// # Errors
 /// If the text is neither a valid scenario nor a valid cluster.
@@ -25,8 +25,8 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
     })
 }
 
-/// As [`scenario::from_address`], but also takes a cluster's document after `json=`, and the name of a ready-made one
-/// after `scenario=`.
+/// Like [`scenario::from_address`], but also accepts a cluster file after `json=`, and the name of a built-in
+/// cluster after `scenario=`.
 ///
 /// # Errors
 /// If the fragment asks for something that is neither a valid scenario nor a valid cluster.
@@ -34,12 +34,12 @@ pub fn from_address(fragment: &str) -> Opened {
     scenario::from_address(fragment).or_else(|refusal| linked(fragment, refusal)).map(at_answer)
 }
 
-/// The same for [`scenario::from_link`].
+/// Like [`scenario::from_link`], but also accepts clusters.
 pub(crate) fn from_link(fragment: &str) -> Opened {
     scenario::from_link(fragment).or_else(|refusal| linked(fragment, refusal)).map(at_answer)
 }
 
-/// The run of the ready-made cluster with a name.
+/// Returns the scenario for the built-in cluster with this name.
 pub(crate) fn named(name: &str) -> Option<Scenario> {
     let ready = READY.iter().find(|ready| name.strip_prefix(FAMILY) == Some(ready.id))?;
     Some(Cluster::from_json(ready.document).ok()?.opening(None))
@@ -55,7 +55,8 @@ fn linked(fragment: &str, refusal: Refusal) -> Opened {
     Ok(Some((run, at)))
 }
 
-/// The run of a cluster opens at its answer, unless a moment is named or a story tells it.
+/// Sets a cluster scenario's start time to the point that shows its result, unless the link gives a time or the
+/// scenario has a story.
 fn at_answer(opened: Option<(Scenario, Option<Time>)>) -> Option<(Scenario, Option<Time>)> {
     let (run, at) = opened?;
     let at = at.or_else(|| (run.cluster.is_some() && run.story.is_empty()).then(|| best_moment(&run)));

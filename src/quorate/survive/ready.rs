@@ -1,20 +1,20 @@
-//! Clusters for the usual questions, to start from.
+//! Built-in example clusters for common deployments.
 
 use crate::model::Text;
 
-/// A ready-made cluster.
+/// A built-in example cluster.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Ready {
-    /// Its name on the command line and in links.
+    /// The ID used on the command line and in links.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
-    /// Its document, for [`Cluster::from_json`](super::Cluster::from_json).
+    /// The cluster file, which [`Cluster::from_json`](super::Cluster::from_json) parses.
     pub document: &'static str,
 }
 
-/// The ready-made clusters.
+/// All built-in example clusters.
 pub const READY: &[Ready] = &[
     Ready {
         id: "two-sites",

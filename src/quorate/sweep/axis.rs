@@ -1,4 +1,5 @@
-//! The fields that a sweep varies or draws: their paths, their values, and how a document gets them.
+//! The fields that a sweep varies or samples at random. This module parses their paths and values, and writes the
+//! values into a scenario's JSON.
 
 use crate::model::NODES_MAX;
 use crate::scenario::{
@@ -8,7 +9,7 @@ use crate::sim::{Force, Stream};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
-/// A field of a scenario's document, and the values that it takes.
+/// One dimension of a sweep, which consists of a field in the scenario's JSON and the values to try for it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
     pub(crate) path: String,
@@ -16,7 +17,7 @@ pub struct Axis {
     pub(crate) values: Vec<Value>,
 }
 
-/// A step on the way to a field.
+/// One segment of a field path, which is either an object key or an array index.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Step {
     Field(String),
@@ -24,11 +25,11 @@ pub(super) enum Step {
 }
 
 impl Axis {
-    /// Reads an axis: a path, and its values as JSON, `seed=1,2,3`, as all whole numbers of a range, `nodes=1..7`, or as
-    /// evenly spaced numbers, `network.delay=5..50/10`.
+    /// Parses `path=values`. The values are a list of JSON values (`seed=1,2,3`), an integer range (`nodes=1..7`)
+    /// or evenly spaced numbers (`network.delay=5..50/10`).
     ///
     /// # Errors
-    /// A sentence that says what was expected.
+    /// Returns a message that describes the expected syntax.
     pub fn parse(text: &str) -> Result<Self, Words> {
         let (path, values) = text.split_once('=').unwrap_or((text, ""));
         let path = path.trim();
@@ -48,7 +49,7 @@ impl Axis {
         Ok(Self { path: path.to_owned(), steps, values })
     }
 
-    /// Reads an axis of a document: a list of values, or a text as for [`Axis::parse`].
+    /// Reads an axis from a JSON document. The values are either a list, or a string in the format of [`Axis::parse`].
     pub(super) fn written(name: &str, path: &str, values: &Value) -> Result<Self, Refusal> {
         let refused = || unwritten(name, path);
         if let Value::Array(values) = values {
@@ -60,13 +61,13 @@ impl Axis {
         Self::parse(&format!("{path}={text}")).map_err(|_| refused())
     }
 
-    /// One axis for several fields: each value is an object with the values of these fields, by path.
+    /// Creates an axis that varies several fields together. Each value is an object that maps field paths to values.
     pub(super) fn joint(cases: &[Map<String, Value>]) -> Option<Self> {
         let values = cases.iter().cloned().map(Value::Object).collect();
         (!cases.is_empty()).then(|| Self { path: String::new(), steps: Vec::new(), values })
     }
 
-    /// Refuses a value that is listed twice: its runs would be the same, and count double.
+    /// Rejects duplicate values, because their runs would be identical and would be counted twice.
     pub(crate) fn check_distinct(&self) -> Result<(), Refusal> {
         let mut seen = BTreeSet::new();
         let text = |value: &Value| {
@@ -84,7 +85,8 @@ impl Axis {
         })
     }
 
-    /// Sets the field in a document. A number for something that lasts from one time to another moves it there.
+    /// Sets the field in a scenario's JSON. Assigning a time to an object with `from` and `until`, such as a fault,
+    /// moves it to start at that time.
     pub(crate) fn set(&self, document: &mut Value, value: &Value) -> Result<(), Refusal> {
         if let (true, Value::Object(fields)) = (self.steps.is_empty(), value) {
             return fields.iter().try_for_each(|(path, value)| {
@@ -95,7 +97,7 @@ impl Axis {
         if self.path.starts_with("weights[")
             && let Some(fields) = document.as_object_mut().filter(|fields| !fields.contains_key("weights"))
         {
-            // A document leaves equal weights out.
+            // The JSON omits `weights` if all nodes have one vote.
             let nodes = fields.remove("nodes").and_then(|nodes| nodes.as_u64()).unwrap_or(NODES_USUAL as u64);
             fields.insert("weights".to_owned(), json!(vec![1; nodes as usize]));
         }
@@ -121,7 +123,7 @@ impl Axis {
                     if at.is_null() {
                         *at = json!({});
                     }
-                    // The document has a node's name where the path may have its id.
+                    // The path may refer to a node by ID, whereas the JSON uses its name.
                     let named =
                         crate::model::NodeId::parse(name).and_then(|node| names[node.index()].as_str());
                     let is_name = names.as_array().is_some_and(|names| names.iter().any(|own| own == name));
@@ -149,7 +151,7 @@ impl Axis {
     }
 }
 
-/// Sets the number of nodes in a document. New nodes have one vote, and removed nodes take their names with them.
+/// Sets the number of nodes in a scenario's JSON. New nodes get one vote, and the names of removed nodes are dropped.
 fn resize(document: &mut Value, nodes: u64) {
     let size = usize::try_from(nodes).ok().filter(|size| (1..=NODES_MAX).contains(size));
     if let Some((Value::Array(names), size)) = document.get_mut("names").zip(size) {
@@ -163,7 +165,7 @@ fn resize(document: &mut Value, nodes: u64) {
     }
 }
 
-/// The refusal of something in a document's sweep that is not written like a field with its values.
+/// Returns the error for an entry in a scenario's `sweep` that is not a valid field path with values.
 pub(super) fn unwritten(name: &str, path: &str) -> Refusal {
     Refusal {
         path: format!("sweep.{name}"),
@@ -172,21 +174,21 @@ pub(super) fn unwritten(name: &str, path: &str) -> Refusal {
     }
 }
 
-/// A field that is drawn anew for each run of a sweep.
+/// A field whose value is sampled at random for each run of a sweep.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {
-    /// The field with its values, or with the two ends of a range.
+    /// The scenario field to randomise, with either the values to choose from or the two bounds of the range to sample.
     pub(super) axis: Axis,
-    /// The distance between neighbouring numbers of a range; `None` if it is one of the values.
+    /// The step to which values from a range are rounded, or `None` if the value is chosen from a list.
     pub(super) unit: Option<f64>,
 }
 
 impl Drawn {
-    /// Reads a field that is drawn evenly from a range, `faults[0]=1000..1075`, or from a list of values,
-    /// `clients[0].target=S1,S2`.
+    /// Parses a field that is sampled uniformly from a range (`faults[0]=1000..1075`) or from a list
+    /// (`clients[0].target=S1,S2`).
     ///
     /// # Errors
-    /// A sentence that says what was expected.
+    /// Returns a message that describes the expected syntax.
     pub fn parse(text: &str) -> Result<Self, Words> {
         let is_range = text.split_once('=').is_some_and(|(_, values)| ends(values).is_some());
         Ok(match is_range {
@@ -195,12 +197,13 @@ impl Drawn {
         })
     }
 
-    /// The value in the run of this number, if the field has this place among those that are drawn.
+    /// Returns the field's random value for run `number`. `index` is this field's position among the randomised
+    /// fields, and selects its random stream.
     pub(super) fn in_run(&self, number: u64, place: u32) -> Value {
         self.at(Stream::of(number, Force::Sweep, place, 0).unit())
     }
 
-    /// The value for a random number from 0 to 1.
+    /// Maps a random number between 0 and 1 to a value of the field.
     pub(super) fn at(&self, share: f64) -> Value {
         let values = &self.axis.values;
         let Some(unit) = self.unit else {
@@ -213,7 +216,7 @@ impl Drawn {
     }
 }
 
-/// A number as documents write it: whole if it is, and without the noise of its computation.
+/// Converts a number to JSON, removing floating-point noise and using an integer if possible.
 fn number(value: f64) -> Value {
     let value = (value * 1e9).round() / 1e9;
     if value.fract() == 0.0 { json!(value as i64) } else { json!(value) }
@@ -221,7 +224,7 @@ fn number(value: f64) -> Value {
 
 fn steps(path: &str) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
-    // Settings have no fields, and the name of one may have dots: `settings.min.insync.replicas`.
+    // Settings are not nested, and their names may contain dots, as in `settings.min.insync.replicas`.
     for part in path.splitn(if path.starts_with("settings.") { 2 } else { usize::MAX }, '.') {
         let (name, items) = part.split_at(part.find('[').unwrap_or(part.len()));
         if name.is_empty() {
@@ -235,7 +238,7 @@ fn steps(path: &str) -> Option<Vec<Step>> {
     Some(steps)
 }
 
-/// Refuses a range or a list that has no values, or too many.
+/// Rejects a range or list that has no values or too many.
 pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
     let count = match range(values) {
         Some((.., count)) => count.to_owned(),
@@ -251,7 +254,7 @@ pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
     })
 }
 
-/// Gives a range without a count, `1..7`, the count of its whole numbers.
+/// Appends the number of integers to a range that has no count, so that `1..7` becomes `1..7/7`.
 fn counted(path: &str, values: &str) -> Result<String, Words> {
     match ends(values) {
         None => Ok(values.to_owned()),
@@ -266,21 +269,21 @@ fn counted(path: &str, values: &str) -> Result<String, Words> {
     }
 }
 
-/// The ends of a range without a count: `0..100`, or `1s..2s`.
+/// Parses the bounds of a range without a count, such as `0..100` or `1s..2s`.
 fn ends(text: &str) -> Option<(f64, f64)> {
     let (from, to) = text.split_once("..")?;
     let [from, to] = [from, to].map(|end| parse_ms(end.trim()).filter(|end| end.is_finite()));
     from.zip(to)
 }
 
-/// The ends of a range, and its number of values as it is written: `0..100/11`.
+/// Parses a range such as `0..100/11` into its bounds and the text of its count.
 fn range(text: &str) -> Option<(f64, f64, &str)> {
     let (range, count) = text.split_once('/')?;
     let (from, to) = ends(range)?;
     Some((from, to, count.trim())).filter(|_| !count.trim().is_empty())
 }
 
-/// The evenly spaced numbers of a range, with both ends.
+/// Expands a range into evenly spaced numbers, including both bounds.
 fn spaced(text: &str) -> Option<Vec<Value>> {
     let (from, to, count) = range(text)?;
     let count = count.parse::<usize>().ok()?;
@@ -288,7 +291,7 @@ fn spaced(text: &str) -> Option<Vec<Value>> {
     (1..=VALUES_MAX).contains(&count).then(|| (0..count).map(|n| number(from + step * n as f64)).collect())
 }
 
-/// Values as JSON with commas between them; a single word needs no quotation marks.
+/// Parses comma-separated JSON values. Simple strings need no quotes.
 fn listed(text: &str) -> Option<Vec<Value>> {
     let plain = || {
         let words = text.split(',').map(str::trim);

@@ -1,8 +1,8 @@
-//! The figures of a run that a sweep can average.
+//! The per-run metrics that a sweep can average.
 
 use crate::compare::Figures;
 
-/// One of the [`Figures`] of a run, as a number.
+/// Selects one numeric metric from a run's [`Figures`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "cli", derive(clap::ValueEnum))]
 pub enum Figure {
@@ -25,7 +25,7 @@ pub enum Figure {
 }
 
 impl Figure {
-    /// All figures, in the order of their declaration.
+    /// All metrics, in declaration order.
     pub const ALL: [Self; 8] = [
         Self::Answered,
         Self::Refused,
@@ -37,7 +37,8 @@ impl Figure {
         Self::Unavailable,
     ];
 
-    /// Its value in a run; `None` if the run has none, such as a latency without writes.
+    /// Returns this metric's value for a run, or `None` if it is undefined, such as the latency of a run without
+    /// writes.
     #[must_use]
     pub fn of(self, figures: &Figures) -> Option<f64> {
         Some(match self {

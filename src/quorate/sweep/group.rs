@@ -1,26 +1,26 @@
-//! Sums up the runs of a sweep that have the same values.
+//! Aggregates the runs of a sweep that have the same parameter values.
 
 use super::{Figure, Outcome, Sample, interval};
 use crate::scenario::Measure;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// All runs with the same values of the varied fields.
+/// Statistics over all runs that have the same values for the varied fields.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Group {
-    /// The varied fields with their values.
+    /// The parameter values that the group's runs share, keyed by the path of the varied scenario field.
     pub vary: Map<String, Value>,
     /// The number of runs.
     pub runs: u64,
     /// The number of runs with each outcome, in the order of [`Outcome::ALL`].
     pub outcomes: [u64; Outcome::ALL.len()],
-    /// The number of runs in which a claim was false; `None` if no claims were checked.
+    /// The number of runs in which a claim (an assertion) failed, or `None` if no claims were checked.
     pub broken: Option<u64>,
-    /// The number of clients' requests in all these runs.
+    /// The total number of client requests in these runs.
     pub asked: u64,
     /// The number of requests that were answered.
     pub answered: u64,
-    /// The measured times in ms, sorted.
+    /// The time from the sweep's start event to its end event in each run that has both, in ms, sorted.
     pub ms: Vec<f64>,
     /// The median latency of reads in each run with reads, in ms, sorted.
     pub reads: Vec<f64>,
@@ -28,24 +28,25 @@ pub struct Group {
     pub writes: Vec<f64>,
     /// The number of runs in which no read returned an outdated value.
     pub fresh: u64,
-    /// The number of messages in the measured times.
+    /// The number of messages sent between the sweep's start and end events, summed over the group's runs.
     pub sent: u64,
-    /// The number of writes to disk in the measured times.
+    /// The number of disk writes between the sweep's start and end events, summed over the group's runs.
     pub written: u64,
-    /// For each [`Figure`], its sum and the number of runs that have it.
+    /// For each [`SweepMetric`], the sum of its values and the number of runs in which it is defined.
     sums: [(f64, u64); Figure::ALL.len()],
     first: u64,
 }
 
 impl Group {
-    /// The time that this share of the runs did not exceed; `None` if it is among those without a time.
+    /// Returns a percentile of the measured durations in ms, or `None` if it falls among the runs without a
+    /// measurement.
     #[must_use]
     pub fn percentile(&self, percent: u64) -> Option<f64> {
         let place = (self.runs * percent).div_ceil(100).max(1) - 1;
         self.ms.get(place as usize).copied()
     }
 
-    /// A measure of these runs; `None` if it is a time that too many of them do not have.
+    /// Computes a statistic over these runs, or returns `None` if too many runs lack the measurement that it needs.
     #[must_use]
     pub fn measured(&self, measure: Measure) -> Option<f64> {
         let share = |count: u64| (self.runs > 0).then(|| count as f64 / self.runs as f64);
@@ -64,8 +65,8 @@ impl Group {
         }
     }
 
-    /// The 95 % confidence interval of a measure. An end is infinite if the runs are too few to bound it.
-    /// `None` for extremes and counts, and for fewer than 30 runs.
+    /// Returns the 95% confidence interval of a statistic. A bound is infinite if there are too few runs to
+    /// determine it. Returns `None` for extremes and counts, or if there are fewer than 30 runs.
     #[must_use]
     pub fn interval(&self, measure: Measure) -> Option<[f64; 2]> {
         let ours = self.measured(measure).filter(|_| self.runs >= interval::RUNS_LEAST)?;
@@ -80,14 +81,14 @@ impl Group {
         }
     }
 
-    /// The mean of a figure over the runs that have it; `None` if none does.
+    /// Returns the mean of a metric over the runs in which it is defined, or `None` if there are no such runs.
     #[must_use]
     pub fn figure(&self, figure: Figure) -> Option<f64> {
         let (sum, runs) = self.sums[figure as usize];
         (runs > 0).then(|| sum / runs as f64)
     }
 
-    /// The mean of the measured times; `None` if a run has no time.
+    /// Returns the mean measured duration in ms, or `None` if any run has no measurement.
     #[must_use]
     pub fn mean(&self) -> Option<f64> {
         (self.runs > 0 && self.ms.len() as u64 == self.runs)
@@ -95,15 +96,15 @@ impl Group {
     }
 }
 
-/// The quantile of `runs` runs at `ppm` parts per million, read from their sorted values; `None` if it falls among the
-/// runs that have no value in the list.
+/// Returns the quantile at `ppm` parts per million of `runs` runs, or `None` if it falls among the runs that have
+/// no value in `sorted`.
 fn at_share(sorted: &[f64], runs: u64, ppm: u32) -> Option<f64> {
     let place = (runs * u64::from(ppm)).div_ceil(1_000_000).max(1) - 1;
     sorted.get(place as usize).copied()
 }
 
-/// Groups runs by the values of the varied fields, in the order of the sweep. The runs may come from several
-/// shards, in any order; one that occurs twice counts once.
+/// Groups runs by the values of the varied fields, in sweep order. The runs may come from several shards in any
+/// order. Duplicate runs are counted once.
 #[must_use]
 pub fn grouped(samples: impl IntoIterator<Item = Sample>) -> Vec<Group> {
     let known = |sample: Sample| ((sample.point, key(&sample.vary)), sample);
@@ -113,17 +114,17 @@ pub fn grouped(samples: impl IntoIterator<Item = Sample>) -> Vec<Group> {
     groups.finish()
 }
 
-/// A text that is equal for runs with the same values of the varied fields.
+/// Returns a string that identifies a combination of values for the varied fields.
 pub(crate) fn key(vary: &Map<String, Value>) -> String {
     Value::Object(vary.clone()).to_string()
 }
 
-/// The groups of the runs so far, by their [`key`].
+/// Accumulates runs into groups, indexed by [`group_key`].
 #[derive(Default)]
 pub(crate) struct Groups(BTreeMap<String, Group>);
 
 impl Groups {
-    /// Counts a run. Runs come in the order of the sweep.
+    /// Adds a run to its group. Runs must be added in sweep order.
     pub(crate) fn add(&mut self, sample: Sample) {
         let Sample { point, vary, outcome, broken, ms, sent, written, read_us, figures, .. } = sample;
         let group =

@@ -1,26 +1,27 @@
-//! Confidence intervals of 95 %: how far a figure may be from the one that endlessly many runs would give.
+//! 95% confidence intervals for the statistics of a sweep.
 
-/// The fewest runs for which the normal approximation is used.
+/// The minimum number of runs for which the normal approximation is used.
 pub(super) const RUNS_LEAST: u64 = 30;
 /// The number of standard deviations within which 95 % of a normal distribution lie.
 const Z: f64 = 1.96;
 
-/// The interval of the mean of some values.
+/// Returns the confidence interval for the mean of `values`.
 pub(super) fn of_mean(values: &[f64], mean: f64) -> [f64; 2] {
     let runs = values.len() as f64;
     let variance = values.iter().map(|value| (value - mean).powi(2)).sum::<f64>() / (runs - 1.0);
     [-Z, Z].map(|z| mean + z * (variance / runs).sqrt())
 }
 
-/// The Wilson score interval of a share of the runs, which also works near 0 and 1.
+/// Returns the Wilson score interval for a proportion of the runs, which stays valid near 0 and 1.
 pub(super) fn of_share(share: f64, runs: u64) -> [f64; 2] {
     let (runs, pull) = (runs as f64, Z * Z / runs as f64);
     let error = ((share * (1.0 - share) + pull / 4.0) / runs).sqrt();
     [-Z, Z].map(|z| ((share + pull / 2.0 + z * error) / (1.0 + pull)).clamp(0.0, 1.0))
 }
 
-/// The interval of a quantile of times. The number of runs below the true quantile is binomial, whatever the
-/// distribution of the times, so two ranks bound it. Runs that are not in `sorted` count as endless.
+/// Returns the confidence interval for a quantile of durations. The number of runs below the true quantile is
+/// binomial for any distribution, so two order statistics bound it. Runs that are missing from `sorted` count as
+/// infinitely long.
 pub(super) fn of_quantile(sorted: &[f64], runs: u64, share: f64) -> [f64; 2] {
     let below = runs as f64 * share;
     let error = Z * (below * (1.0 - share)).sqrt();

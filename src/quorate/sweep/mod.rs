@@ -1,8 +1,8 @@
-//! Sweeps: runs a scenario once for each value of some of its fields, and for many seeds.
+//! Parameter sweeps, which run a scenario for each combination of field values and for many seeds.
 //!
-//! Problem: a run shows what happens, but not what else could have. Idea: whatever a scenario's document says can
-//! be varied. An [`Axis`] names a field by its path and lists values for it. Each combination of values is a
-//! document of its own, and is read like any other, so a wrong value is refused with its place.
+//! A single run shows only one of many possible outcomes, so a sweep can vary any field in the scenario's JSON. An
+//! [`Axis`] names a field by its path and lists its values. Each combination of values produces a new JSON document
+//! that is parsed like any other scenario, so an invalid value is reported with its path.
 //!
 //! ```
 //! use quorate::{scenario::find, sweep::{Axis, Sweep}};
@@ -47,59 +47,59 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::sync::Mutex;
 
-/// The most runs of a sweep.
+/// The maximum number of runs in a sweep.
 pub const POINTS_MAX: u64 = 100_000_000;
 
-/// A span of time in a run: from one event to the next one of another kind.
+/// An interval to time in each run, from a start event to the next end event.
 #[derive(Clone, Copy, Debug)]
 pub struct Clock {
-    /// The event that starts it; `None`: the start of the run.
+    /// The event that starts the interval, or `None` for the start of the run.
     pub from: Option<Claim>,
-    /// The event that stops it.
+    /// The event that ends the interval.
     pub to: Claim,
 }
 
 impl Clock {
-    /// The times of the two; `None` if one of them does not happen.
+    /// Returns the times of the start and end events, or `None` if either does not occur.
     fn read(&self, run: &dyn Cluster) -> Option<(Time, Time)> {
         let (from, event) = match &self.from {
             Some(from) => from.true_from(run, 0)?,
             None => (Time(0), 0),
         };
-        // The same thing may stop it that has started it, but not at once.
+        // If the start and end conditions are the same, the interval ends at the next occurrence.
         let next = event + u32::from(self.from == Some(self.to));
         self.to.true_from(run, next).map(|(to, _)| (from, to))
     }
 }
 
-/// A run of a sweep, and what was measured in it.
+/// The parameters and measurements of one run in a sweep.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Sample {
-    /// The number of the run in the sweep.
+    /// The index of the run in the sweep.
     pub point: u64,
-    /// The varied fields with their values.
+    /// This run's parameter values, keyed by the path of the varied scenario field.
     pub vary: Map<String, Value>,
-    /// The seed.
+    /// The run's random seed.
     pub seed: u64,
-    /// Its outcome.
+    /// The run's outcome.
     pub outcome: Outcome,
-    /// Whether one of the sweep's claims was false; `None` if it has none.
+    /// Whether any of the sweep's claims (assertions) failed, or `None` if the sweep has no claims.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub broken: Option<bool>,
-    /// The time that was measured, in ms; `None` if none was asked for, or its end did not happen.
+    /// The duration of the timed interval in ms, or `None` if no interval was requested or it did not end.
     pub ms: Option<f64>,
-    /// The number of messages between nodes that were sent in this time, without those of its last moment.
+    /// The number of messages sent between nodes during the timed interval, excluding its end time.
     pub sent: Option<u32>,
-    /// The number of writes to disk that were finished in this time, without those of its last moment.
+    /// The number of disk writes completed during the timed interval, excluding its end time.
     pub written: Option<u32>,
     /// Median latency of answered reads, in µs.
     pub read_us: Option<u64>,
-    /// The same figures as in a comparison.
+    /// The run's metrics, which are the same as those in a protocol comparison.
     #[serde(flatten)]
     pub figures: Figures,
 }
 
-/// All that a sweep reports about a run.
+/// Everything that a sweep reports about one run.
 pub(crate) type Measured = (Sample, Verdict, Availability);
 
 /// A scenario, the fields that are varied, and the number of seeds for each combination of their values.
@@ -110,28 +110,30 @@ pub struct Sweep {
     drawn: Vec<Drawn>,
     seeds: u64,
     clock: Option<Clock>,
-    /// The claims that are checked in each run.
+    /// The claims (assertions about a run) that are checked in each run of the sweep.
     claims: Vec<Claim>,
-    /// The kinds of messages that are not counted, by name.
+    /// The names of the message types that are excluded from message counts.
     uncounted: Vec<&'static str>,
-    /// The last combination of values that was read, by its number: most runs differ only in their seeds.
+    /// The most recently parsed combination of values, with its index. It is cached because consecutive runs
+    /// usually differ only in their seeds.
     last: Mutex<Option<(u64, Combination)>>,
 }
 
-/// The varied fields with their values, and the scenario with them.
+/// The values of the varied fields, and the scenario with those values applied.
 type Combination = (Map<String, Value>, Scenario);
 
 impl Sweep {
-    /// Prepares the sweep that a document asks for.
+    /// Creates the sweep that is defined in a scenario file.
     ///
     /// # Errors
-    /// As for [`Sweep::new`] and [`Sweep::drawing`], and if there are published figures for more combinations
-    /// of values than there are.
+    /// Fails in the same cases as [`Sweep::new`] and [`Sweep::with_randomized_fields`], or if there are more
+    /// published results than combinations of values.
     pub fn of(scenario: &Scenario, series: &Series) -> Result<Self, Refusal> {
         Self::of_runs(scenario, series, None)
     }
 
-    /// The same, but if the number of a run is given, a list to draw from is cut to the value that this run draws.
+    /// Creates the sweep that is defined in a scenario file. If `only` is a run number, each list of random values
+    /// is reduced to the value that this run samples.
     pub(crate) fn of_runs(scenario: &Scenario, series: &Series, only: Option<u64>) -> Result<Self, Refusal> {
         let axis = |name| move |(path, values): (&String, &Value)| Axis::written(name, path, values);
         let mut axes: Vec<Axis> = series.vary.iter().map(axis("vary")).collect::<Result<_, _>>()?;
@@ -169,14 +171,14 @@ impl Sweep {
     /// Prepares a sweep, and checks each value of each axis before anything is run.
     ///
     /// # Errors
-    /// If a value does not fit the field, or there would be more than [`POINTS_MAX`] runs.
+    /// Fails if a value is invalid for its field, or if there would be more than [`POINTS_MAX`] runs.
     pub fn new(
         scenario: &Scenario,
         mut axes: Vec<Axis>,
         seeds: u64,
         clock: Option<Clock>,
     ) -> Result<Self, Refusal> {
-        // In the order in which the fields of a run are listed.
+        // Sort the axes into the order in which a run's varied fields are listed.
         axes.sort_by(|one, other| one.path.cmp(&other.path));
         let document = serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
         let (seeds, last) = (seeds.max(1), Mutex::default());
@@ -212,10 +214,10 @@ impl Sweep {
         Ok(sweep)
     }
 
-    /// The same sweep with fields that are drawn anew for each run.
+    /// Sets the fields that are sampled at random for each run.
     ///
     /// # Errors
-    /// If a value, or an end of a range, does not fit its field.
+    /// Fails if a value or a bound of a range is invalid for its field.
     pub fn drawing(self, drawn: Vec<Drawn>) -> Result<Self, Refusal> {
         let fits = |field: &Drawn, value: &Value| {
             let mut document = self.document.clone();
@@ -236,10 +238,11 @@ impl Sweep {
         Ok(sweep)
     }
 
-    /// The same sweep with claims that are checked in each run.
+    /// Sets the claims (assertions) to check in each run.
     ///
     /// # Errors
-    /// If the protocol is varied, as a claim is about the roles, rules and properties of one protocol.
+    /// Fails if the sweep varies the protocol, because a claim refers to the roles, rules and properties of one
+    /// protocol.
     pub fn claiming(self, claims: Vec<Claim>) -> Result<Self, Refusal> {
         if !claims.is_empty() {
             self.check_one_protocol()?;
@@ -278,16 +281,16 @@ impl Sweep {
         self.points() / self.seeds
     }
 
-    /// The most bytes that the varied values of a run take as JSON.
+    /// Returns the maximum size in bytes of a run's varied values as JSON.
     pub(crate) fn varied_bytes(&self) -> usize {
         let longest = |axis: &Axis| axis.values.iter().map(|value| value.to_string().len()).max();
         self.axes.iter().filter_map(longest).sum()
     }
 
-    /// The varied fields and the scenario of a run.
+    /// Returns the values of the varied fields and the scenario for the run with index `point`.
     ///
     /// # Errors
-    /// If values that fit alone do not fit together.
+    /// Fails if values that are valid separately are invalid in combination.
     pub fn scenario(&self, point: u64) -> Result<(Map<String, Value>, Scenario), Refusal> {
         let (group, number) = (point / self.seeds, point % self.seeds);
         let known =
@@ -306,7 +309,7 @@ impl Sweep {
         Ok((vary, scenario))
     }
 
-    /// The scenario with a combination of values, and with what is drawn for the run of this number.
+    /// Builds the scenario for the combination with index `group`, using the random values for run `number`.
     fn read(&self, group: u64, number: u64) -> Result<Combination, Refusal> {
         let (mut document, mut vary) = (self.document.clone(), Map::new());
         let mut rest = group;
@@ -316,7 +319,7 @@ impl Sweep {
             values.push((axis, &axis.values[(rest % count) as usize]));
             rest /= count;
         }
-        // A field comes after the one that contains it.
+        // Set each field after the field that contains it.
         for (axis, value) in values.into_iter().rev() {
             axis.set(&mut document, value)?;
             if let (true, Value::Object(fields)) = (axis.steps.is_empty(), value) {
@@ -331,15 +334,15 @@ impl Sweep {
         Ok((vary, from_json(&document.to_string())?.with_site_order(&self.site_order)))
     }
 
-    /// Carries out a run and measures it.
+    /// Simulates and measures the run with index `point`.
     ///
     /// # Errors
-    /// As for [`Sweep::scenario`].
+    /// Fails in the same cases as [`Sweep::scenario`].
     pub fn run(&self, point: u64) -> Result<Sample, Refusal> {
         self.run_with_verdict(point).map(|(sample, ..)| sample)
     }
 
-    /// The same, with the verdict.
+    /// Simulates and measures a run, and also returns its verdict and availability.
     pub(crate) fn run_with_verdict(&self, point: u64) -> Result<Measured, Refusal> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
@@ -347,7 +350,7 @@ impl Sweep {
         Ok(self.measure(point, vary, scenario.seed, &*run))
     }
 
-    /// Measures and judges a finished run. Nodes that are cut off at its end count as left behind.
+    /// Measures a finished run and determines its verdict. Nodes that are cut off at the end count as lagging.
     pub(crate) fn measure(
         &self,
         point: u64,

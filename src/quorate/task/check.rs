@@ -1,4 +1,5 @@
-//! Checks whether a history is linearizable: whether some order of its operations explains every answer.
+//! The background task that checks whether a history is linearizable, which means that some order of its operations
+//! explains every response.
 
 use super::{Report, Work};
 use crate::check::linear::{Checking, Datum, Failure, Names, Verdict, deed};
@@ -8,23 +9,23 @@ use crate::scenario::{Words, clipped};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A history to check.
+/// A request to check a history for linearizability.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CheckOrder {
     /// The text of the history's file.
     pub text: String,
-    /// The name of its format; `None`: detected from the text.
+    /// The name of the file format, or `None` to detect it from the text.
     pub format: Option<String>,
-    /// The name of the model of the object that was used; `None`: chosen by format and operations.
-    /// [`CheckOrder::with_initial`] adds the initial value to it.
+    /// The name of the object model, such as a register, or `None` to choose it from the format and the operations.
+    /// [`CheckRequest::with_initial`] appends the initial value to this name.
     pub model: Option<String>,
 }
 
-/// Stands between the name of a model, which may be empty, and an initial value.
+/// Separates the model's name, which may be empty, from the initial value.
 const FROM: &str = " from ";
 
 impl CheckOrder {
-    /// Sets the initial value: see [`Options::with_initial`].
+    /// Sets the object's initial value. See [`Options::with_initial`].
     #[must_use]
     pub fn with_initial(self, initial: &str) -> Self {
         Self { model: Some([self.model_and_initial().0, FROM, initial].concat()), ..self }
@@ -43,7 +44,7 @@ impl CheckOrder {
     }
 }
 
-/// The verdict on a history.
+/// The result of a linearizability check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Answer {
     /// The check is not finished.
@@ -53,42 +54,44 @@ pub enum Answer {
     Orderable,
     /// The history is not linearizable.
     NotOrderable,
-    /// The search was given up because it exceeded its budget.
+    /// The search was abandoned because it exceeded its budget.
     Unknown,
 }
 
-/// The result of checking a history, or its present state.
+/// The result of checking a history, or the current state of an unfinished check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckReport {
-    /// The verdict.
+    /// Whether the history is linearizable, or whether the check is unfinished or inconclusive.
     pub answer: Answer,
-    /// The format as which the text was read.
+    /// The name of the format that was used to parse the text.
     pub format: String,
-    /// The object that the operations were applied to.
+    /// The display name of the object model, such as a register, against which the history is checked.
     pub model: Words,
     /// Number of operations.
     pub operations: u32,
-    /// Number of keys or objects; each is checked by itself.
+    /// The number of keys or objects, each of which is checked separately.
     pub keys: u32,
-    /// Number of configurations examined.
+    /// The number of search states (partial orderings of the operations) that the linearizability checker examined.
     pub configurations: u64,
-    /// Why the history is not linearizable, or why that is unknown; and what the verdict assumes.
+    /// An explanation of why the history is not linearizable or the result is unknown, and of any assumptions.
     pub sentence: Words,
-    /// The operations as bars; for a failure, only the operations around the point where no order continues.
+    /// The operations to draw on a timeline. For a violation, these are only the operations around the point where
+    /// linearization fails.
     pub bars: Vec<Bar>,
     /// Number of operations that are not drawn.
     pub hidden: u32,
 }
 
 impl CheckReport {
-    /// Whether the history is linearizable, but no operation succeeded. The released fields have no room for this.
+    /// Returns whether the history is trivially linearizable because no operation succeeded. This is derived from
+    /// `sentence`, because adding a field would break the public API.
     #[doc(hidden)]
     #[must_use]
     pub fn is_vacuous(&self) -> bool {
         self.sentence.get(Lang::En).starts_with(history::NOTHING_SUCCEEDED.get(Lang::En))
     }
 
-    /// Whether nothing is wrong with the history so far.
+    /// Returns whether the history is linearizable or the check is still running.
     #[must_use]
     pub const fn is_good(&self) -> bool {
         match self.answer {
@@ -98,22 +101,25 @@ impl CheckReport {
     }
 }
 
-/// An operation, drawn as a bar from its call to its answer.
+/// An operation, drawn as a bar from its invocation to its response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Bar {
-    /// The process that called it.
+    /// The process that invoked the operation.
     pub process: String,
     /// The row within the lane of its process. Operations in the same row do not overlap.
     pub row: u16,
-    /// The operation and its answer.
+    /// A description of the operation and its response.
     pub label: Words,
-    /// Position of the call on the axis, which counts the calls and answers drawn.
+    /// The x position of the invocation on the timeline, as its rank among the times of all drawn invocations and
+    /// responses.
     pub from: u32,
-    /// Position of the answer; `None` if there is none.
+    /// The x position of the response on the timeline, in the same units as `from`, or `None` if the operation
+    /// never returned.
     pub until: Option<u32>,
-    /// The point at which the operation takes effect in the order that was found, in thousandths of a position.
+    /// The x position at which the operation takes effect in the linearization that was found, in thousandths of
+    /// the unit of `from`.
     pub point: Option<u32>,
-    /// Whether it belongs to the operations that cannot be ordered.
+    /// Whether this is one of the operations that cannot be linearized.
     pub stuck: bool,
 }
 
@@ -155,25 +161,25 @@ pub fn is_history(text: &str) -> bool {
     }
 }
 
-/// The most bars that are drawn.
+/// The maximum number of operations that are drawn.
 const BARS_MAX: usize = 160;
-/// The number of operations drawn after the one that cannot be ordered.
+/// The number of operations drawn after the operation that cannot be linearized.
 const AFTER: usize = 12;
 
-/// The number of configurations examined per step, which takes a few ms.
+/// The number of search states that the linearizability checker examines in one time slice, which takes a few ms.
 const LOOKS: u64 = 50_000;
 
-/// A history that is checked step by step.
+/// The state of an incremental linearizability check.
 enum Judging {
-    /// Still to be read.
+    /// The history has not been parsed yet.
     Unread(CheckOrder),
-    /// Being checked.
+    /// The history has been parsed and is being checked.
     Read(Box<(History, Checking)>),
-    /// Finished, with its result.
+    /// The check has finished with this report.
     Over(Box<Report>),
 }
 
-/// Begins to check a history.
+/// Creates the task that checks a history.
 pub(super) fn begin(order: &CheckOrder) -> Box<dyn Work> {
     Box::new(Judging::Unread(order.clone()))
 }
@@ -211,7 +217,7 @@ impl Work for Judging {
     }
 }
 
-/// The report before the check.
+/// Returns the report for a parsed history whose check has not finished.
 fn of(history: &History) -> CheckReport {
     let model = history.model_names().1;
     CheckReport {
@@ -222,13 +228,13 @@ fn of(history: &History) -> CheckReport {
     }
 }
 
-/// The most bytes of a name or a value that is shown whole.
+/// The maximum length in bytes of a name or value that is shown without truncation.
 const WHOLE_MAX: usize = 200;
 
-/// The names of a history, with the long ones shortened for a page.
+/// Provides a history's process names, keys and values, with long texts truncated for display.
 struct Short<'a>(&'a History);
 
-/// A text, shortened if it is long. Then its number follows, as others may begin in the same way.
+/// Truncates a long text and appends `number`, because other texts may have the same prefix.
 fn short(text: String, number: u32) -> String {
     if text.len() > WHOLE_MAX { format!("{} #{number}", clipped(&text)) } else { text }
 }
@@ -277,8 +283,8 @@ fn judged(history: &History, findings: &Findings) -> CheckReport {
     }
 }
 
-/// The operations to mark as contradicting each other. If they are too many to tell anything, only the wrong
-/// answer is marked.
+/// Returns the operations to highlight as conflicting. If there are too many to be useful, returns only the
+/// operation with the wrong response.
 fn marked(failure: &Failure) -> &[u32] {
     if failure.unordered.len() <= BARS_MAX / 4 {
         &failure.unordered
@@ -287,7 +293,8 @@ fn marked(failure: &Failure) -> &[u32] {
     }
 }
 
-/// The operations to draw. A failure limits them to its key, up to the point where it shows and a few after.
+/// Returns the operations to draw. For a violation, these are the operations on its key, up to shortly after the
+/// violation.
 fn shown(history: &History, failure: Option<&Failure>) -> Vec<u32> {
     let Some(failure) = failure else { return (0..history.calls.len().min(BARS_MAX) as u32).collect() };
     let call = |place: &u32| &history.calls[*place as usize];
@@ -306,7 +313,7 @@ fn shown(history: &History, failure: Option<&Failure>) -> Vec<u32> {
     list
 }
 
-/// The bars, on an axis that counts the calls and answers that are drawn.
+/// Lays out the operations as bars, on an axis that counts the drawn invocations and responses.
 fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar> {
     let shown = shown(history, failure);
     let call = |place: u32| &history.calls[place as usize];
@@ -339,7 +346,7 @@ fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar>
     shown.iter().map(bar).collect()
 }
 
-/// The first row of a process that is free from `from` on.
+/// Reserves and returns the first row in the process's lane that is free at position `from`.
 fn row(rows: &mut Vec<(u32, Vec<u32>)>, process: u32, from: u32, until: u32) -> u16 {
     let known = rows.iter().position(|(known, _)| *known == process);
     let place = known.unwrap_or_else(|| {
@@ -355,8 +362,9 @@ fn row(rows: &mut Vec<(u32, Vec<u32>)>, process: u32, from: u32, until: u32) -> 
     row as u16
 }
 
-/// The point at which each operation of an order takes effect: as early as possible. If several would take effect at
-/// the same position, they follow each other within it, in thousandths.
+/// Maps the index of each operation in `order` to its earliest possible linearization point, as a time in the
+/// history and a drawing offset. The offset, in thousandths of an axis unit, separates operations that have the
+/// same time.
 fn points(history: &History, order: &[u32]) -> BTreeMap<u32, (u64, u32)> {
     let mut points = BTreeMap::new();
     let (mut now, mut nth) = (0, 0);
@@ -364,7 +372,7 @@ fn points(history: &History, order: &[u32]) -> BTreeMap<u32, (u64, u32)> {
         let called = history.calls[*place as usize].called;
         nth = if called > now { 1 } else { nth + 1 };
         now = now.max(called);
-        // The first is half-way to the next position, the others ever closer to it.
+        // The first point is halfway to the next position, and later points move closer to it.
         points.insert(*place, (now, 1_000 - 1_000 / (nth + 1)));
     }
     points

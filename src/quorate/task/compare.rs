@@ -6,7 +6,7 @@ use crate::model::sliced::Sliced;
 use crate::scenario::{Words, from_json, words};
 use serde::{Deserialize, Serialize};
 
-/// A comparison to carry out.
+/// A request to compare several protocols under one scenario.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CompareOrder {
     /// The scenario as a JSON document.
@@ -15,22 +15,22 @@ pub struct CompareOrder {
     pub protocols: Vec<String>,
 }
 
-/// The state of a comparison.
+/// The progress and results of a protocol comparison.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CompareReport {
-    /// The share of all runs that is computed, in thousandths.
+    /// The overall progress, in thousandths.
     pub part: u16,
-    /// Each protocol by name, with its figures once they are known.
+    /// Each protocol's name, with its metrics once its run has finished.
     pub rows: Vec<(String, Option<Figures>)>,
 }
 
-/// Work per slice, in the unit of [`crate::sim::Cluster::advance`].
+/// The simulation work per time slice, in the units of [`crate::sim::Cluster::advance`].
 const SLICE: u32 = 4_000;
 
-/// Begins a comparison.
+/// Creates the task that compares the protocols.
 ///
 /// # Errors
-/// If the document is not a scenario, or a protocol is unknown.
+/// Fails if the document is not a valid scenario, or if a protocol is unknown.
 pub(super) fn begin(order: &CompareOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(|why| Words::each(|lang| why.sentence(lang)))?;
     let mut entries = Vec::new();
@@ -45,7 +45,7 @@ pub(super) fn begin(order: &CompareOrder) -> Result<Box<dyn Work>, Words> {
     }))
 }
 
-/// A comparison, in which each run is followed by those that find its downtime.
+/// A comparison in progress. Each protocol's run is followed by extra runs that measure its downtime.
 struct Comparing {
     comparison: Comparison,
     downtimes: Vec<Downtime>,

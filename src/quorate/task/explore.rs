@@ -1,4 +1,5 @@
-//! Explores all states that a specification, or a protocol within bounds, can reach.
+//! The background task that model-checks a specification, or a protocol within bounds, by exploring all reachable
+//! states.
 
 use super::{Report, Work};
 use crate::explore::{self, Bounds, Constants, Expect, Explorer, Limits, Progress, Refusal, Step, System};
@@ -7,7 +8,7 @@ use crate::scenario::{Scenario, Words, from_json, to_json};
 use crate::search;
 use serde::{Deserialize, Serialize};
 
-/// An exploration to carry out.
+/// A request to explore a state space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExploreOrder {
     /// The system to explore.
@@ -23,25 +24,25 @@ pub struct ExploreOrder {
 /// A system to explore.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum What {
-    /// A specification of the explorer.
+    /// One of the model checker's built-in specifications.
     Model {
-        /// Its name in the table of specifications.
+        /// The name of the specification.
         model: String,
-        /// Its constants, as on the command line.
+        /// The specification's constants, in command-line syntax.
         constants: String,
-        /// Its quorum systems as sets, as on the command line.
+        /// The specification's quorum systems as explicit sets, in command-line syntax.
         quorums: Vec<String>,
     },
     /// The protocol of a scenario with its weights, thresholds and settings, within bounds.
     Scenario {
-        /// The scenario's document.
+        /// The scenario as a JSON document.
         document: String,
-        /// The value of each bound, in the order of [`BOUNDS`].
+        /// The limits on client requests, timeouts, crashes and so on, in the order of [`BOUNDS`].
         bounds: [u8; 7],
     },
 }
 
-/// The bounds of an exploration: their names, and the greatest value that the page offers.
+/// The name of each exploration bound, with the maximum value that the playground offers.
 pub const BOUNDS: [(Text, u8); 7] = [
     (text!("client requests"), 6),
     (text!("follow-up reads"), 6),
@@ -52,7 +53,7 @@ pub const BOUNDS: [(Text, u8); 7] = [
     (text!("messages in flight"), 64),
 ];
 
-/// The usual bounds, in the order of [`BOUNDS`].
+/// Returns the default bounds, in the order of [`BOUNDS`].
 #[must_use]
 pub fn usual_bounds() -> [u8; 7] {
     let Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight } = Bounds::default();
@@ -64,7 +65,7 @@ fn bounds_of(numbers: [u8; 7]) -> Bounds {
     Bounds { losses, duplicates, crashes, timeouts, requests, reads, in_flight }
 }
 
-/// The state of an exploration.
+/// Whether an exploration is still running, or why it ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reached {
     /// There are states left to visit.
@@ -73,28 +74,29 @@ pub enum Reached {
     Complete,
     /// Every state within the bounds was visited, and successors beyond them were left out.
     Bounded,
-    /// It stopped at a violation.
+    /// The exploration stopped at a violation.
     Violated,
-    /// It stopped at the memory limit.
+    /// The exploration stopped at the memory limit.
     OutOfMemory,
 }
 
 /// The progress and the results of an exploration.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExploreReport {
-    /// Its state.
+    /// Whether the exploration is still running, or why it ended.
     pub reached: Reached,
-    /// The meaning of the state, in a sentence.
+    /// A sentence that explains the status.
     pub sentence: Words,
-    /// Number of different states.
+    /// The number of distinct states found.
     pub distinct: u64,
-    /// Number of computed states, including repetitions.
+    /// The number of states generated, including duplicates.
     pub generated: u64,
-    /// The length of the longest of all shortest paths, in states.
+    /// The depth of the search, which is the number of states on the longest of all shortest paths.
     pub depth: u32,
     /// Number of states that were found but not yet visited.
     pub waiting: u64,
-    /// Number of successors that were left out because they lie beyond the bounds.
+    /// The number of successor states that were skipped because they exceed an exploration bound, such as the
+    /// number of messages in flight.
     pub outside: u64,
     /// Memory in use, in bytes.
     pub bytes: u64,
@@ -104,29 +106,30 @@ pub struct ExploreReport {
     pub properties: Vec<Judged>,
     /// A shortest path to a violation; empty if there is none.
     pub path: Vec<Line>,
-    /// That path as a scenario document; `None` if the player cannot show it.
+    /// The path to the violation as a scenario document, or `None` if the playground cannot replay it.
     pub document: Option<String>,
-    /// Why the player cannot show it.
+    /// The reason why the playground cannot replay the counterexample, if it cannot.
     pub note: Option<Words>,
 }
 
-/// The status of a property.
+/// A property that the exploration checks, with its result so far.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Judged {
-    /// Its name.
+    /// The name of the property.
     pub name: Words,
     /// The property as a sentence.
     pub statement: Words,
-    /// Whether it only has to hold in some state, not in all.
+    /// Whether the property only has to hold in at least one state, rather than in all states.
     pub sometimes: bool,
-    /// Whether a state was found that violates it; or, if it only has to hold in some state, one that has it.
+    /// Whether a state that violates the property was found. If `sometimes` is set, whether a state that satisfies
+    /// it was found.
     pub seen: bool,
 }
 
-/// A step of a path.
+/// One step on the path to a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// The action; empty for the first state.
+    /// A description of the state transition in this step of the counterexample. It is empty for the initial state.
     pub action: Words,
     /// The state after the action.
     pub state: Words,
@@ -140,7 +143,7 @@ impl ExploreReport {
     }
 }
 
-/// Successors computed per slice.
+/// The number of successor states computed in each time slice.
 const SLICE: u64 = 20_000;
 
 /// An exploration in progress.
@@ -150,14 +153,14 @@ struct Exploring {
     scenario: Option<Scenario>,
     bytes_max: u64,
     path: Vec<Line>,
-    /// The path as a scenario document, or why that is not possible.
+    /// The counterexample as a scenario document, or the reason why it cannot be converted.
     made: Option<Result<String, Words>>,
 }
 
-/// Begins an exploration.
+/// Creates the task that explores the state space.
 ///
 /// # Errors
-/// If the specification is unknown or its constants are invalid, or the document is not a scenario.
+/// Fails if the specification is unknown, its constants are invalid, or the document is not a valid scenario.
 pub(super) fn begin(order: &ExploreOrder) -> Result<Box<dyn Work>, Words> {
     let memory = usize::try_from(u64::from(order.memory_mb) << 20).unwrap_or(usize::MAX);
     let limits = Limits { memory, symmetry: order.symmetry, go_on: order.go_on };
@@ -184,7 +187,7 @@ fn specification(name: &str, constants: &str, quorums: &[String]) -> Result<Box<
 }
 
 impl Exploring {
-    /// The shortest path to a violation, in words.
+    /// Describes each step of the shortest path to a violation.
     fn shortest(&mut self) -> Vec<Line> {
         let Some(found) = self.explorer.violation() else { return Vec::new() };
         let path = self.explorer.path(found.state);
@@ -200,7 +203,7 @@ impl Exploring {
 }
 
 impl Exploring {
-    /// The shortest path to a violation as a scenario document.
+    /// Converts the shortest path to a violation into a scenario document.
     fn made(&mut self) -> Option<Result<String, Words>> {
         let made = search::shortest(&mut self.explorer, self.scenario.as_ref()?)?;
         Some(match made {

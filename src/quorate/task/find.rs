@@ -1,5 +1,5 @@
-//! Searches for a failure: tries schedules around a scenario until one violates a property, and then
-//! simplifies it.
+//! The background task that searches for a counterexample. It tries random fault schedules for a scenario until one
+//! violates a property, and then shrinks that schedule.
 
 use super::{Report, Work};
 use crate::check::WRITES_KEPT;
@@ -9,21 +9,21 @@ use crate::search::{Finder, Options, Search, Shrinker, interesting};
 use crate::sim::{Cluster, Kind, Progress};
 use serde::{Deserialize, Serialize};
 
-/// A search to carry out.
+/// A request to search for a counterexample.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FindOrder {
     /// The scenario as a JSON document.
     pub document: String,
-    /// The seed of all schedules.
+    /// The seed from which all fault schedules are generated.
     pub seed: u64,
-    /// The most schedules that are tried.
+    /// The maximum number of schedules to try.
     pub schedules: u64,
 }
 
 /// The phase of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Stage {
-    /// No violation was found yet.
+    /// No violation has been found yet.
     Searching,
     /// A violation was found and is being simplified.
     Shrinking,
@@ -34,21 +34,21 @@ pub enum Stage {
 /// The progress and the result of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FindReport {
-    /// The phase.
+    /// The current phase of the search.
     pub stage: Stage,
-    /// Number of schedules tried.
+    /// The number of random fault schedules tried so far.
     pub tried: u64,
-    /// The number of these without a violation in which some property could not be decided.
+    /// The number of schedules that had no violation, but in which a property check was inconclusive.
     pub undecided: u64,
-    /// The most schedules that are tried.
+    /// The maximum number of schedules to try.
     pub limit: u64,
-    /// The number of rules of the protocol.
+    /// The total number of rules in the protocol, for reporting coverage.
     pub rules: u32,
-    /// The rules that fired in no schedule, each with its name and its section in the paper.
+    /// The name and paper section of each protocol rule that no schedule has exercised.
     pub never: Vec<[String; 2]>,
-    /// Number of simplified scenarios tried.
+    /// The number of smaller scenarios tried so far while shrinking the counterexample.
     pub tries: u64,
-    /// The failure that was found, as simple as it is so far.
+    /// The smallest counterexample so far, if one has been found.
     pub found: Option<Found>,
 }
 
@@ -57,49 +57,49 @@ pub struct FindReport {
 pub struct Found {
     /// The scenario as a JSON document.
     pub document: String,
-    /// The property's name in claims.
+    /// The ID of the violated property, as used in claims.
     pub property: String,
-    /// Its name for people.
+    /// The display name of the violated property.
     pub name: Words,
     /// The violation and its reason, with the values involved.
     pub sentence: Words,
-    /// Two quorums that miss each other, if that is the reason.
+    /// Two disjoint quorums, if they caused the violation.
     pub quorums: Option<[String; 2]>,
     /// The time of the violation, in µs.
     pub at_us: u64,
     /// The number of the schedule in which the violation was found.
     pub schedule: u64,
-    /// The size of that schedule.
+    /// The size of the counterexample before shrinking.
     pub first: Size,
-    /// The size of this scenario.
+    /// The size of the counterexample after shrinking.
     pub size: Size,
 }
 
-/// The amount to read in a scenario.
+/// Measures of how large a counterexample is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Size {
-    /// Number of notable events up to and including the violation.
+    /// The number of notable events, such as elections and crashes, up to and including the violation.
     pub events: u32,
     /// Number of nodes.
     pub nodes: u16,
-    /// Number of faults, interventions and lies.
+    /// The number of faults, manual actions and falsified messages.
     pub faults: u16,
-    /// Number of clients' requests up to the violation.
+    /// The number of client requests up to the violation.
     pub commands: u32,
     /// Length of the run, in µs.
     pub length_us: u64,
 }
 
-/// Work per slice, in the unit of [`Cluster::advance`].
+/// The simulation work per time slice, in the units of [`Cluster::advance`].
 const SLICE: u32 = 4_000;
-/// The properties that two leaders of one term break, and the most schedules in which only a certain harm is sought.
+/// The properties that are violated if two leaders are elected in one term.
 const TWO_LEADERS: [&str; 2] = ["election-safety", "leadership"];
 const AIMED_MAX: u64 = 500;
 
-/// A search in progress.
+/// A counterexample search in progress, including the shrinking of its result.
 struct Finding {
     finder: Finder,
-    /// The search for any failure, if that for a certain one comes first.
+    /// The search for any violation, which runs if the search for a specific property finds nothing.
     next: Option<Finder>,
     shrinker: Option<Shrinker>,
     /// The size of the schedule in which the violation was found.
@@ -108,17 +108,18 @@ struct Finding {
     stage: Stage,
 }
 
-/// Begins a search.
+/// Creates the task that searches for a counterexample.
 ///
 /// # Errors
-/// If the document is not a scenario.
+/// Fails if the document is not a valid scenario.
 pub(super) fn begin(order: &FindOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(super::said)?;
-    // Where two quorums can each elect a leader, that is the harm which the page has named, so it is sought first.
+    // If two disjoint quorums can each elect a leader, the playground has warned about that, so search for that
+    // violation first.
     let has_rivals =
         scenario.gap().is_some_and(|gap| gap.is_of_one_phase) && scenario.settings.flaws().next().is_none();
     let ids = scenario.entry.words().into_iter().map(|(_, word)| word.id);
-    // So is a lost write where it is not promised to be kept.
+    // Likewise, search for a lost write first if the protocol does not guarantee durability.
     let is_named =
         |id: &&str| has_rivals && TWO_LEADERS.contains(id) || *id == WRITES_KEPT && !scenario.promises(id);
     let property = ids.filter(is_named).min();
@@ -162,14 +163,14 @@ impl Finding {
     }
 }
 
-/// A set of nodes: `{S1, S2}`.
+/// Formats a set of nodes as `{S1, S2}`.
 fn named(nodes: NodeSet) -> String {
     let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
     format!("{{{}}}", names.join(", "))
 }
 
 impl Size {
-    /// The size of a scenario up to the violation of a property.
+    /// Runs the scenario and measures its size up to the violation of `property`.
     fn of(scenario: &Scenario, property: &str) -> Self {
         let mut run = scenario.run();
         let broken = |run: &dyn Cluster| {

@@ -1,10 +1,9 @@
-//! Long computations as values: an order that can be sent to a worker, and a task that carries it out in
+//! Long-running background computations. A request can be sent to a web worker, where a task executes it in time
 //! slices and reports its progress.
 //!
-//! Problem: a search takes seconds or minutes, while the page must go on playing and responding. Idea: orders
-//! and reports are plain values that can be sent between the page and a worker. A [`Task`] computes a little
-//! at a time, so its caller decides how long it runs without a break. The page's worker, the tests and the
-//! tools all use this code.
+//! A search can take minutes, but the playground must stay responsive. Requests and reports are therefore plain
+//! values that can be passed between the page and a worker. A [`Task`] does a small amount of work per call, so the
+//! caller decides when to yield. The web worker, the tests and the tools all use this code.
 //!
 //! ```
 //! use quorate::task::{CheckOrder, Order, Report, Task};
@@ -40,10 +39,10 @@ pub use systems::{Cost, SystemsOrder, SystemsReport, systems};
 use crate::scenario::{Refusal, Words};
 use serde::{Deserialize, Serialize};
 
-/// A long computation to carry out.
+/// A request for a long-running computation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Order {
-    /// Search for a failure around a scenario, and simplify it.
+    /// Search variations of a scenario for a counterexample, and shrink it.
     Find(FindOrder),
     /// Explore all reachable states.
     Explore(ExploreOrder),
@@ -51,42 +50,42 @@ pub enum Order {
     Check(CheckOrder),
     /// Compare several protocols.
     Compare(CompareOrder),
-    /// Carry out the sweep of a document.
+    /// Run the parameter sweep that a scenario file defines.
     Sweep(SweepOrder),
-    /// Try other values of one thing in a scenario.
+    /// Try other values for one parameter of a scenario.
     #[allow(deprecated, reason = "the variant was released")]
     WhatIf(WhatIfOrder),
     /// Compare quorum systems.
     Systems(SystemsOrder),
-    /// Find the best strategy of a scenario's quorums.
+    /// Find the load-optimal strategy for choosing among a scenario's quorums.
     Strategy(StrategyOrder),
 }
 
-/// The progress or the result of a task. Each report is complete in itself, so a missed one does no harm.
+/// The progress or result of a task. Each report is self-contained, so it is safe to skip reports.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Report {
-    /// A search for a failure.
+    /// The report of a counterexample search.
     Find(FindReport),
-    /// An exploration.
+    /// The report of a state space exploration.
     Explore(ExploreReport),
-    /// The check of a history.
+    /// The report of a linearizability check.
     Check(CheckReport),
-    /// A comparison.
+    /// The report of a protocol comparison.
     Compare(CompareReport),
-    /// A sweep.
+    /// The report of a parameter sweep.
     Sweep(SweepReport),
-    /// The outcomes of other values.
+    /// The outcomes of rerunning a scenario with other values for one of its parameters.
     #[allow(deprecated, reason = "the variant was released")]
     WhatIf(WhatIfReport),
     /// The costs of quorum systems.
     Systems(SystemsReport),
-    /// The best strategy.
+    /// The load-optimal quorum strategy.
     Strategy(Best),
-    /// The order cannot be carried out, with the reason in a sentence.
+    /// The request cannot be executed, for the given reason.
     Refused(Words),
 }
 
-/// A report, and whether there will be another.
+/// A progress update from a task, which contains a report and says whether more updates will follow.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Said {
     /// The progress or the result.
@@ -97,23 +96,23 @@ pub struct Said {
     pub ms: u32,
 }
 
-/// A computation that is carried out in slices.
+/// A computation that runs in short time slices.
 trait Work {
-    /// Computes for some milliseconds at most. Returns whether there is more to do.
+    /// Works for at most a few milliseconds, and returns whether any work remains.
     fn advance(&mut self) -> bool;
     /// The progress or the result so far.
     fn report(&self) -> Report;
-    /// The downtimes of a comparison, as far as they are known.
+    /// Returns the downtimes measured so far, if this task is a protocol comparison.
     fn downtimes(&self) -> &[crate::compare::Downtime] {
         &[]
     }
 }
 
-/// An order that is being carried out.
+/// A computation in progress, which executes a request in short time slices.
 pub struct Task(Box<dyn Work>);
 
 impl Task {
-    /// Begins an order. An invalid order gives a task whose only report is a refusal.
+    /// Starts a task. If the request is invalid, the task only reports the error.
     #[must_use]
     pub fn new(order: &Order) -> Self {
         let work = match order {
@@ -130,7 +129,7 @@ impl Task {
         Self(work.unwrap_or_else(|why| Box::new(Refused(why))))
     }
 
-    /// Computes for some milliseconds at most. Returns whether there is more to do.
+    /// Works for at most a few milliseconds, and returns whether any work remains.
     pub fn advance(&mut self) -> bool {
         self.0.advance()
     }
@@ -141,7 +140,8 @@ impl Task {
         self.0.report()
     }
 
-    /// The downtime of each row of a comparison, as far as it is known. [`CompareReport`] cannot gain fields.
+    /// Returns the downtimes measured so far for the rows of a comparison. They are separate from [`CompareReport`]
+    /// because adding a field would break the public API.
     #[doc(hidden)]
     #[must_use]
     pub fn downtimes(&self) -> &[crate::compare::Downtime] {
@@ -149,12 +149,12 @@ impl Task {
     }
 }
 
-/// A refusal in every language.
+/// Formats an input error in every supported language.
 fn said(why: Refusal) -> Words {
     Words::each(|lang| why.sentence(lang))
 }
 
-/// An order that was invalid, with the reason.
+/// A task that only reports why its request was invalid.
 struct Refused(Words);
 
 impl Work for Refused {
@@ -167,7 +167,7 @@ impl Work for Refused {
     }
 }
 
-/// A copy of a value that was serialized and read again, as between the page and a worker.
+/// Serialises and deserialises a value, as happens when it passes between the page and a worker.
 #[cfg(test)]
 fn crossed<T: Serialize + serde::de::DeserializeOwned>(value: &T) -> T {
     serde_json::from_value(serde_json::to_value(value).expect("a value")).expect("what was written")

@@ -1,5 +1,5 @@
-//! The best strategy of a scenario's quorums: how often each should be asked so that the busiest node has the
-//! least to do.
+//! Computes the optimal strategy for a scenario's quorums, which says how often to use each quorum to minimise the
+//! load on the busiest node.
 
 use super::{Report, Work};
 use crate::model::{NodeId, NodeSet, Spec};
@@ -7,67 +7,67 @@ use crate::quorum::{Measure, Phase, Rule, Unanswered, Wish};
 use crate::scenario::{Words, from_json, words};
 use serde::{Deserialize, Serialize};
 
-/// The quorums and the requests for which a strategy is wanted.
+/// A request for the optimal quorum strategy for a scenario and a workload.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct StrategyOrder {
     /// The scenario as a JSON document.
     pub document: String,
-    /// The share of the requests that need the first of the [`asked_phases`], from 0 to 1.
+    /// The fraction of requests that use the first of the two [`workload_phases`], from 0 to 1.
     pub first: f64,
-    /// The number of nodes that may fail among those asked, with a quorum left.
+    /// The number of contacted nodes that may fail while the others still form a quorum.
     pub failures: u32,
 }
 
-/// A quorum, and how often it is asked.
+/// A quorum, and the fraction of requests that use it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Turns {
-    /// The phase for which it is asked.
+    /// The protocol phase that uses this quorum.
     pub phase: Phase,
-    /// Its nodes.
+    /// The nodes in the quorum.
     pub nodes: Vec<NodeId>,
-    /// Its share of all requests.
+    /// The fraction of all requests that use this quorum.
     pub share: f64,
 }
 
-/// A strategy with the least load: its quorums, whose shares add up to 1.
+/// A quorum strategy with minimal load. The shares of its quorums add up to 1.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Best(pub Vec<Turns>);
 
 impl Best {
-    /// The share of the requests that a node answers.
+    /// Returns the fraction of requests that `node` handles.
     #[must_use]
     pub fn load_of(&self, node: NodeId) -> f64 {
         self.0.iter().filter(|turns| turns.nodes.contains(&node)).fold(0.0, |load, turns| load + turns.share)
     }
 
-    /// The share of the requests that the busiest node answers.
+    /// Returns the fraction of requests that the busiest node handles.
     #[must_use]
     pub fn load(&self) -> f64 {
         let nodes: NodeSet = self.0.iter().flat_map(|turns| turns.nodes.iter().copied()).collect();
         nodes.iter().map(|node| self.load_of(node)).fold(0.0, f64::max)
     }
 
-    /// The mean number of nodes that a request asks.
+    /// Returns the mean number of nodes that a request contacts.
     #[must_use]
     pub fn asked(&self) -> f64 {
         self.0.iter().map(|turns| turns.share * turns.nodes.len() as f64).sum()
     }
 }
 
-/// The first and the last phase of a protocol that a quorum decides, such as reads and writes.
+/// Returns the protocol's first and last phases that need a quorum rather than all nodes, such as reads and writes.
 #[must_use]
 pub fn asked_phases(spec: &Spec) -> [Phase; 2] {
     let phases = (0..spec.phases.len()).filter(|phase| !spec.phases[*phase].is_unanimous());
     [phases.clone().min(), phases.max()].map(Option::unwrap_or_default)
 }
 
-/// The best strategy for two phases, which may be the same; `None` if no quorum survives the requested number of
-/// failures.
+/// Computes the optimal strategy for two phases, which may be the same. Returns `None` if no quorum survives the
+/// requested number of failures.
 #[cfg(feature = "strategies")]
 pub(super) fn best(rule: &Rule, phases: [Phase; 2], wish: &Wish) -> Result<Option<Best>, Unanswered> {
     use crate::quorum::{NodeCost, Strategist};
     let shares = [wish.reads, 1.0 - wish.reads];
-    // A phase without requests need not stand any failures.
+    // A phase without requests need not tolerate any failures.
     let phases = [0, 1].map(|side| phases[if shares[side] > 0.0 { side } else { 1 - side }]);
     let pair = Rule::new(rule.weights(), &phases.map(|phase| rule.threshold(phase).0));
     let pair = pair.with(phases.map(|phase| rule.other(phase).cloned()).to_vec());
@@ -92,7 +92,7 @@ pub(super) fn best(_rule: &Rule, _phases: [Phase; 2], _wish: &Wish) -> Result<Op
 pub(super) fn begin(order: &StrategyOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(super::said)?;
     let wish = Wish { failures: order.failures, ..Wish::least(Measure::Load, order.first.clamp(0.0, 1.0)) };
-    // Some protocols have nodes of another kind, which are never asked.
+    // Some protocols also have nodes with another role, which never receive these requests.
     let rule = scenario.rules().into_iter().next().unwrap_or_else(|| scenario.rule());
     match best(&rule, asked_phases(scenario.spec()), &wish) {
         Ok(Some(best)) => Ok(Box::new(best)),

@@ -1,4 +1,4 @@
-//! The sweep that a document asks for, in slices.
+//! The background task that runs the parameter sweep defined in a scenario file.
 
 use super::{Report, Work, said};
 use crate::scenario::{DOCUMENT_MAX, Measure, PATHS_MAX, Scenario, Series, Words, from_json, words};
@@ -7,19 +7,19 @@ use serde::{Deserialize, Serialize};
 use serde_json::Map;
 use std::collections::BTreeSet;
 
-/// A sweep to carry out.
+/// A request to run a parameter sweep.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SweepOrder {
     /// A scenario with a `sweep`, as a JSON document.
     pub document: String,
 }
 
-/// The state of a sweep.
+/// The progress and results of a sweep.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SweepReport {
     /// The number of finished runs.
     pub done: u64,
-    /// The number of all runs.
+    /// The total number of runs.
     pub of: u64,
     /// The results of each combination of values.
     pub rows: Vec<SweepRow>,
@@ -32,48 +32,50 @@ pub struct SweepRow {
     pub vary: Vec<(String, String)>,
     /// The number of runs so far.
     pub runs: u64,
-    /// The outcomes that occurred, the worst first: each with its number of runs, and the first of these.
+    /// The outcomes that occurred, from worst to best. Each has its number of runs and the index of its first run.
     pub outcomes: Vec<(Outcome, u64, u64)>,
-    /// The mean of each of [`Figure::ALL`], with the run that is closest to it; `None` if no run has the figure.
+    /// For each metric in [`Figure::ALL`], the mean and the index of the run closest to it, or `None` if no run has
+    /// a value.
     pub figures: Vec<Option<(f64, u64)>>,
-    /// The measured times in ms in ascending order, each with its run. Long lists are thinned out.
+    /// The measured durations in ms, in ascending order, each with the index of its run. Long lists are downsampled.
     pub times: Vec<(f64, u64)>,
-    /// The number of runs that have a time.
+    /// The number of runs that have a measured duration.
     pub timed: u64,
-    /// Published figures beside ours.
+    /// Results from a publication, each paired with the simulated result.
     pub published: Vec<Repeated>,
 }
 
 impl SweepRow {
-    /// The worst outcome, and the first run with it, by its number in the sweep.
+    /// Returns the worst outcome and the index of the first run with that outcome.
     #[must_use]
     pub fn worst(&self) -> (Outcome, u64) {
         self.outcomes.first().map_or((Outcome::Fine, 0), |(outcome, _, run)| (*outcome, *run))
     }
 }
 
-/// A published figure, measured again.
+/// A result from a publication, together with the value that the simulation measures.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Repeated {
-    /// The measure, as documents write it.
+    /// The name of the statistic, as written in scenario files.
     pub measure: String,
-    /// Our figure so far.
+    /// The simulated value, based on the runs so far.
     pub ours: Option<f64>,
-    /// The 95 % confidence interval of our figure; the upper end is `None` if there are too few runs for one.
+    /// The 95% confidence interval of the simulated value. The upper bound is `None` if there are too few runs to
+    /// determine it.
     pub interval: Option<(f64, Option<f64>)>,
-    /// The published figure.
+    /// The published value.
     pub theirs: f64,
 }
 
-/// The most runs of a sweep in the page.
+/// The maximum number of runs for a sweep in the browser.
 const RUNS_MAX: u64 = 20_000;
-/// The most combinations of values of a sweep in the page.
+/// The maximum number of value combinations for a sweep in the browser.
 const ROWS_MAX: u64 = 400;
-/// The most varied values and published figures of all rows together.
+/// The maximum number of table cells (parameter values and published results) for a sweep in the browser.
 const CELLS_MAX: usize = 4_000;
-/// The most bytes of the varied values of one row.
+/// The maximum size of one combination of parameter values as JSON, in bytes, for a sweep in the browser.
 const VARIED_MAX: usize = 4_000;
-/// The most measured times in a row of a report.
+/// The maximum number of measured durations in one row of a report.
 const TIMES_MAX: usize = 200;
 
 struct Running {
@@ -82,14 +84,14 @@ struct Running {
     done: u64,
     /// The runs of each combination of values.
     samples: Vec<Vec<Sample>>,
-    /// Why the last run was not possible: values that fit alone may not fit together.
+    /// The error that prevented the last run. Values that are valid separately may be invalid in combination.
     refused: Option<Words>,
 }
 
-/// Begins a sweep.
+/// Creates the task that runs the sweep.
 ///
 /// # Errors
-/// If the document is not a scenario, or its sweep has invalid fields or too many runs.
+/// Fails if the document is not a valid scenario, or if its sweep has invalid fields or too many runs.
 pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(said)?;
     let series = scenario.sweep.as_deref().cloned().unwrap_or_default();
@@ -120,13 +122,14 @@ pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
     Ok(Box::new(Running { sweep, series, done: 0, samples, refused: None }))
 }
 
-/// About how many bytes [`opened`] reads and writes: four copies of the document, and three for each drawn field.
+/// Estimates how many bytes [`scenario_for_run`] reads and writes, which is four copies of the document plus three
+/// for each randomised field.
 fn read_to_open(order: &SweepOrder, series: &Series) -> usize {
     order.document.len() * (4 + 3 * series.draw.len())
 }
 
 impl Running {
-    /// The results of a combination of values; `None` if it has no runs yet.
+    /// Summarises the runs for one combination of values, or returns `None` if it has no runs yet.
     fn row(&self, samples: &[Sample], published: Option<&Vec<(Measure, f64)>>) -> Option<SweepRow> {
         let group = grouped(samples.iter().cloned()).into_iter().next()?;
         let mut times: Vec<(f64, u64)> =
@@ -163,7 +166,7 @@ impl Running {
 
 impl Work for Running {
     fn advance(&mut self) -> bool {
-        // One run of each combination in turn, so that an early report shows all of them.
+        // Run the combinations round-robin, so that early reports cover all of them.
         let combinations = self.samples.len() as u64;
         let (place, number) = (self.done % combinations, self.done / combinations);
         match self.sweep.run(place * self.series.seeds.max(1) + number) {
@@ -184,7 +187,7 @@ impl Work for Running {
     }
 }
 
-/// A run of a sweep as a scenario of its own.
+/// Returns a standalone scenario that reproduces one run of a sweep.
 #[must_use]
 pub fn opened(order: &SweepOrder, row: &SweepRow, run: u64) -> Option<Scenario> {
     let scenario = from_json(&order.document).ok()?;
@@ -192,7 +195,7 @@ pub fn opened(order: &SweepOrder, row: &SweepRow, run: u64) -> Option<Scenario> 
     let one = |(path, value): &(String, String)| Some((path.clone(), serde_json::from_str(value).ok()?));
     let series = Series {
         vary: Map::new(),
-        // The values are set at once, as they may only fit together.
+        // Set all values at once, because they may be valid only in combination.
         cases: vec![row.vary.iter().map(one).collect::<Option<_>>()?],
         published: Vec::new(),
         ..series.clone()

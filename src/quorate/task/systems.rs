@@ -1,4 +1,4 @@
-//! The costs of the well-known quorum systems of a size: how busy they keep their nodes, and how long they wait.
+//! Compares the load and latency of well-known quorum systems for a given number of nodes.
 
 use super::strategy::best;
 use super::{Report, Work};
@@ -8,38 +8,38 @@ use crate::scenario::{Quorums, Scenario, Words, from_json};
 use crate::sim::{Delay, Force, Stream};
 use serde::{Deserialize, Serialize};
 
-/// The systems to be compared: those that have as many nodes as a scenario.
+/// A request to compare the quorum systems that have the same number of nodes as a scenario.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SystemsOrder {
     /// The scenario as a JSON document.
     pub document: String,
 }
 
-/// The cost of a system in the last phase of a protocol, which a request needs when everything goes well.
+/// The cost of a quorum system in a protocol's last phase, which is the phase that requests need in normal operation.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cost {
-    /// The share of the requests that its busiest node answers, if the quorums take turns in the best way; `None`
-    /// if that takes too long to work out.
+    /// The fraction of requests that the busiest node handles under the optimal strategy, or `None` if that is too
+    /// expensive to compute.
     pub load: Option<f64>,
-    /// The mean time in ms until a quorum has answered, if all nodes are asked.
+    /// The mean time in ms until a quorum has replied, if the request is sent to all nodes.
     pub wait: f64,
-    /// The number of nodes that may fail, whichever they are.
+    /// The number of node failures that the quorum system always tolerates.
     pub failures: u32,
 }
 
-/// The costs so far: of the scenario's votes, and of each of its [`systems`].
+/// The costs computed so far for the scenario's own voting rule and for each of its [`comparable_quorum_systems`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SystemsReport {
-    /// In this order.
+    /// The cost of the scenario's own voting rule, followed by the cost of each well-known quorum system.
     pub costs: Vec<Cost>,
 }
 
-/// The number of random round trips from which waits are computed.
+/// The number of round-trip times that are sampled to estimate latency.
 const TRIPS: usize = 400;
 
 struct Comparing {
     rules: Vec<Rule>,
-    /// Round trips in ms, in ascending order.
+    /// The sampled round-trip times, in ascending order.
     trips: Vec<f64>,
     costs: Vec<Cost>,
 }
@@ -53,14 +53,15 @@ pub(super) fn begin(order: &SystemsOrder) -> Result<Box<dyn Work>, Words> {
     Ok(Box::new(Comparing { rules, trips: trips(&scenario.network.delay), costs: Vec::new() }))
 }
 
-/// The well-known systems for the nodes that decide in a scenario; none if these are not the first ones.
+/// Returns the well-known quorum systems for the scenario's voting nodes. The list is empty unless those nodes come
+/// first in the scenario.
 #[must_use]
 pub fn systems(scenario: &Scenario) -> Vec<System> {
     let deciding = scenario.deciding();
     if deciding == NodeSet::full(deciding.len()) { System::of_size(deciding.len()) } else { Vec::new() }
 }
 
-/// Random round trips in ms, in ascending order.
+/// Samples round-trip times in ms, and returns them in ascending order.
 fn trips(delay: &Delay) -> Vec<f64> {
     let mut stream = Stream::of(1, Force::Link, 0, 0);
     let mut trip = || Span(delay.draw(&mut stream).0 + delay.draw(&mut stream).0);
@@ -69,11 +70,11 @@ fn trips(delay: &Delay) -> Vec<f64> {
     trips.into_iter().map(|span| span.0 as f64 / 1_000.0).collect()
 }
 
-/// The mean time until the nodes that have answered are a quorum.
+/// Returns the mean time until a quorum has replied.
 fn wait(rule: &Rule, phase: Phase, trips: &[f64]) -> f64 {
     let nodes = rule.nodes() as i32;
     let live: Vec<f64> = live_sets_by_size(rule, phase).into_iter().map(|sets| sets as f64).collect();
-    // The probability that the nodes that have answered are no quorum, if each has with this probability.
+    // The probability that no quorum has replied yet, given the probability that each node has replied.
     let open = |heard: f64| {
         let sets = live
             .iter()
@@ -90,7 +91,7 @@ fn last(rule: &Rule) -> Phase {
     rule.phases().saturating_sub(1)
 }
 
-/// The load of the best strategy.
+/// Returns the load on the busiest node under the optimal strategy.
 fn load(rule: &Rule) -> Option<f64> {
     Some(best(rule, [last(rule); 2], &Wish::least(Measure::Load, 0.5)).ok()??.load())
 }

@@ -1,4 +1,4 @@
-//! Narrates manual actions: what is done to a message or a timer, and the requests that are sent manually.
+//! Narrates manual actions, such as dropping a message, firing a timer or sending a client request.
 
 use super::{Said, Stop};
 use crate::model::{Lang, Span, Time, said};
@@ -6,10 +6,10 @@ use crate::scenario::TOLD_MAX;
 use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, MessageName, Record, Sieve, Vain, Which};
 use crate::view::names;
 
-/// The most manual actions that are told.
+/// The maximum number of manual actions that are narrated.
 const ACTS_MAX: usize = 100;
 
-/// The stops for those of some manual actions that take effect in a run.
+/// Returns narration steps for the given manual actions, skipping those that leave no record in the run.
 pub(super) fn stops(acts: &[Intervention], run: &dyn Cluster) -> Vec<Stop> {
     let trace = run.trace();
     let mut records: Vec<usize> = Vec::new();
@@ -31,7 +31,8 @@ fn message_of(act: &Intervention, run: &dyn Cluster) -> Option<MessageName> {
     }
 }
 
-/// The record at which an action is told: the loss of a dropped message, the sending of any other, the timer or the request.
+/// Returns the index of the trace record at which an action is narrated. This is the loss of a dropped message, the
+/// sending of any other message, the timer action or the client request.
 fn record_of(act: &Intervention, run: &dyn Cluster) -> Option<usize> {
     let (trace, name) = (run.trace(), message_of(act, run));
     let from = |at: Time| trace.records().partition_point(|record| record.at() < at);
@@ -53,7 +54,7 @@ fn record_of(act: &Intervention, run: &dyn Cluster) -> Option<usize> {
     trace.first(from..if name.is_some() { usize::MAX } else { from + TOLD_MAX }, &sieve, is_it)
 }
 
-/// The sentence for a record that shows a manual action on a message or a timer.
+/// Describes the manual action on a message or timer that the record shows, if any.
 pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let (trace, spec, me) = (run.trace(), run.spec(), record.node);
     let ms = |span: Span| span.as_ms();

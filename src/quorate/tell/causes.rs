@@ -1,30 +1,30 @@
-//! The causal chain behind the last step of a run: the step, the step that sent the message on which it acted, the
-//! cause of that one, and so on, back to a timer, a client's request or a fault.
+//! Builds the causal chain behind the latest step of a run. The chain leads from each step to the step that sent
+//! its triggering message, and ends at a timer, a client request or a fault.
 //!
-//! The trace links each arrival to its sending. Two links are not recorded, and are inferred: from a finished disk
-//! write to the step that began it, and from a time-out to the crash of the leader.
+//! The trace links each message arrival to its send. Two other links are inferred: from a completed disk write to
+//! the step that started it, and from a timeout to the leader's crash.
 
 use super::role_before;
 use crate::model::{Lang, Notice, said};
 use crate::sim::{Cluster, Detail, Kind, Record, Sieve, Trace};
 use crate::view::{self, names};
 
-/// The most events that a chain is followed through.
+/// The maximum number of events in a causal chain.
 const EVENTS_MAX: usize = 64;
-/// The records of faults that have a sentence.
+/// The kinds of fault records that can have a caption.
 const FAULTS: [Kind; 6] = [Kind::Boot, Kind::Crash, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change];
 
 /// A step in a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cause {
-    /// The index in the trace of the record that describes the step; [`view::of_record`] gives its sentence.
+    /// The index of the trace record that describes the step. [`view::of_record`] returns its caption.
     pub record: usize,
 }
 
 impl Cause {
-    /// The input of the step, in a few words: `on RequestVote from S3`. `None` unless it is a timer or
-    /// another node's message.
+    /// Describes the input that triggered the step, such as `on RequestVote from S3`. Returns `None` unless the
+    /// input is a timer or a message from another node.
     #[must_use]
     pub fn input(self, run: &dyn Cluster, lang: Lang) -> Option<String> {
         let (trace, spec) = (run.trace(), run.spec());
@@ -39,8 +39,8 @@ impl Cause {
     }
 }
 
-/// The last step up to an event that is more than routine, followed by its causes, the nearest first. Empty if
-/// there is no such step yet.
+/// Returns the last non-routine step up to `event`, followed by its causes from latest to earliest. The list is
+/// empty if there is no such step yet.
 #[must_use]
 pub fn causes(run: &dyn Cluster, event: u32) -> Vec<Cause> {
     let trace = run.trace();
@@ -52,7 +52,7 @@ pub fn causes(run: &dyn Cluster, event: u32) -> Vec<Cause> {
     events.filter_map(|event| described(run, event)).collect()
 }
 
-/// Whether a node only takes note of its own vote in an event, which explains nothing.
+/// Returns whether the event only consists of a node counting its own vote, which adds nothing to the explanation.
 fn counts_itself(event: &[Record]) -> bool {
     event.split_first().is_some_and(|(first, rest)| {
         first.kind == Kind::Arrive
@@ -61,7 +61,8 @@ fn counts_itself(event: &[Record]) -> bool {
     })
 }
 
-/// The most notable record of an event that has a sentence; of equal ones, the last.
+/// Returns the causal chain's entry for `event`, which is the event's most notable trace record that has a caption.
+/// The last record wins a tie.
 fn described(run: &dyn Cluster, event: u32) -> Option<Cause> {
     let trace = run.trace();
     let records = trace.event(event).iter().zip(trace.records_until(event.checked_sub(1)?)..);
@@ -69,7 +70,7 @@ fn described(run: &dyn Cluster, event: u32) -> Option<Cause> {
     told.max_by_key(|(record, _)| trace.notice(record, run.spec())).map(|(_, record)| Cause { record })
 }
 
-/// The earlier event that caused an event; `None` if it came from outside the protocol.
+/// Returns the earlier event that caused `event`, or `None` if the cause lies outside the protocol.
 fn cause(run: &dyn Cluster, event: u32) -> Option<u32> {
     let trace = run.trace();
     let (records, start) = (trace.event(event), trace.records_until(event.checked_sub(1)?));
@@ -88,9 +89,9 @@ fn cause(run: &dyn Cluster, event: u32) -> Option<u32> {
     place.map(|place| trace.event_of(place))
 }
 
-/// The record of the step that began the disk write whose end is the event with these records, at `start`. If the
-/// write releases a message to a node that has asked since the write before, it is that request; otherwise the
-/// node's last rule.
+/// Finds the record of the step that started a disk write. `records`, which begin at index `start`, form the event
+/// that completes the write. If the write releases a reply to a request received since the previous write, returns
+/// that request. Otherwise, returns the last rule that the node applied.
 fn writer(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
     let node = records.first()?.node;
     let last = |from: usize, kind: Kind, is_it: &dyn Fn(&Record) -> bool| {
@@ -102,13 +103,13 @@ fn writer(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
     asked.or_else(|| last(0, Kind::Because, &|_| true))
 }
 
-/// Whether the record at a place of the trace is the crash of a leader.
+/// Returns whether the trace record at the given index is the crash of a leader.
 fn loses_leader(trace: &Trace, place: usize) -> bool {
     let record = &trace.records()[place];
     record.kind == Kind::Crash && role_before(trace, record.node, place).is_some_and(Record::leads)
 }
 
-/// Whether a leader has crashed before a place of the trace, and no node has come to lead since.
+/// Returns whether a leader crashed before the given trace index, and no node has become leader since.
 fn is_orphaned(trace: &Trace, place: usize) -> bool {
     let crash = trace.last(0..place, &Sieve::of(&[Kind::Crash]), &mut |place, _| loses_leader(trace, place));
     crash.is_some_and(|crash| {

@@ -1,4 +1,4 @@
-//! Narrates what the summary of a finished run has found: outages, losses, changes of leader, and how the run ends.
+//! Narrates the findings in a finished run's summary: outages, lost writes, leader changes and the final state.
 //!
 //! A consequence belongs to an event, and is added to the caption of that event's main record.
 
@@ -13,16 +13,19 @@ use crate::verdict::{Connectivity, Finding, Outage, OutagePhase, Request, RunSum
 use crate::view::{self, Caption, Mood, names};
 use std::collections::BTreeSet;
 
-/// The most outages, and the most changes of leader, that are narrated.
+/// The maximum number of outages that are narrated in one run. The same limit applies to leader changes.
 const EVENTS_MAX: usize = 12;
-/// The most causes of one outage, and the most lost writes, that get a stop.
+/// The maximum number of successive causes that are narrated for one outage. The same limit applies to a run's lost
+/// writes.
 const DETAILS_MAX: usize = 4;
-/// The most lost writes that the end of a run lists.
+/// The maximum number of lost writes that the final caption lists.
 const LOSSES_MAX: usize = 20;
-/// The most repetitions of a step that are counted.
+/// The number of later repetitions of a protocol rule from which a caption says "many more times" instead of giving
+/// the count.
 const REPEATS_MAX: usize = 100;
 
-/// Returns the stops for the consequences. `existing` has the stops that the run has anyway.
+/// Returns the narration steps for a run's outages, lost writes, leader changes and ending. `existing` contains the
+/// narration steps that have already been chosen.
 pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     let Some(summary) = RunSummary::finished(run) else { return Vec::new() };
     let mut events: Vec<u32> = Vec::new();
@@ -39,7 +42,7 @@ pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, existing: &[Stop]) -
             .map(|tenure| tenure.from.1),
     );
     events.extend(Cause::fixing_event(scenario, run));
-    // Without the release, the next holder would seem to share the lock.
+    // Narrate lock releases too, because otherwise the next holder would appear to share the lock.
     let holders =
         summary.lock_holders.iter().filter(|tenure| existing.iter().any(|stop| stop.event == tenure.from.1));
     let ends = holders.filter_map(|tenure| Some((tenure.node, tenure.until?.1)));
@@ -65,7 +68,7 @@ pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, existing: &[Stop]) -
     events.into_iter().filter_map(stop).chain([end]).collect()
 }
 
-/// Returns the stops that a tale without technical terms lacks for the starts and ends of outages.
+/// Returns plain-language narration steps for the starts and ends of outages that `existing` does not cover.
 pub(super) fn plain_stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     let (Some(summary), trace) = (RunSummary::finished(run), run.trace()) else { return Vec::new() };
     let events =
@@ -81,7 +84,7 @@ pub(super) fn plain_stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     BTreeSet::from_iter(events.flatten()).into_iter().filter(is_new).filter_map(stop).collect()
 }
 
-/// Adds to the sentence of the record at an index that an outage starts or ends with its event, without technical terms.
+/// Appends a plain-language note to `sentence` if an outage starts or ends in the event of the record at `index`.
 pub(super) fn with_plain_outages(sentence: String, index: usize, run: &dyn Cluster, lang: Lang) -> String {
     let (Some(summary), event) = (RunSummary::finished(run), run.trace().event_of(index)) else {
         return sentence;
@@ -123,13 +126,13 @@ fn length_ms(outage: &Outage) -> f64 {
     outage.length().as_ms().round().max(1.0)
 }
 
-/// Says that an outage has ended.
+/// Returns the sentence that announces the end of an outage.
 fn recovery(outage: &Outage, run: &dyn Cluster, lang: Lang) -> String {
     let (writes, ms) = (writes(outage, run, lang), length_ms(outage));
     said!(lang, "{writes} are available again after {ms} ms.", writes, ms)
 }
 
-/// The longest outages, and those that last to the end.
+/// Returns the longest outages, and any outages that last until the end of the run.
 fn outages(summary: &RunSummary) -> Vec<&Outage> {
     let mut outages = summary.longest_outages(EVENTS_MAX);
     outages.retain(|outage| outage.end_event.is_some());
@@ -138,7 +141,7 @@ fn outages(summary: &RunSummary) -> Vec<&Outage> {
     outages
 }
 
-/// The phases of an outage in which a new kind of cause begins.
+/// Returns the phases of an outage at which the kind of cause changes.
 fn phases(outage: &Outage) -> Vec<OutagePhase> {
     let mut phases = outage.phases.clone();
     let kind = |phase: &mut OutagePhase| phase.cause.without_elections().id();
@@ -164,7 +167,7 @@ fn is_narrated(record: &Record, run: &dyn Cluster) -> bool {
     view::has_sentence(record, run) && run.trace().notice(record, run.spec()) > Notice::Routine
 }
 
-/// The most notable record of an event that has a sentence, or else its last record; with its index.
+/// Returns the event's most notable narrated record, or otherwise its last record, together with the record's index.
 fn main_record(event: u32, run: &dyn Cluster) -> Option<(usize, &Record)> {
     let trace = run.trace();
     let records = (trace.records_until(event.checked_sub(1)?)..).zip(trace.event(event));
@@ -195,7 +198,7 @@ pub(super) fn add_to(
                 Some(_) => said!(lang, "The outage lasts {ms} ms.", ms = length_ms(outage)),
                 None => said!(lang, "The outage lasts until the end of the run."),
             });
-            // The end of the run explains an outage that lasts until then.
+            // An outage that never ends is explained in the final caption instead.
             let cause = outage.end_event.and_then(|_| Cause::of_outage(scenario, run, phase.from.0));
             small.extend(cause.and_then(|cause| cause.failing_round(lang)));
         } else if outage.end_event == Some(event) {
@@ -225,7 +228,7 @@ pub(super) fn add_to(
     caption.small = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ");
 }
 
-/// Says why writes continue, if an event begins a fault that causes no outage.
+/// Explains why writes continue if the event starts a fault that causes no outage.
 fn margin(summary: &RunSummary, event: u32, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let Detail::Fault { which, opens: true } = run.trace().event(event).first()?.detail() else {
         return None;
@@ -263,7 +266,8 @@ fn margin(summary: &RunSummary, event: u32, run: &dyn Cluster, lang: Lang) -> Op
     (!missing.is_empty()).then(|| said!(lang, "{node} can acknowledge writes without {nodes}.", node, nodes))
 }
 
-/// Says how often a step is repeated after the last time that it is narrated as routine.
+/// Returns a note such as "Similar steps occur 5 more times" if `record` is the last firing of its protocol rule
+/// that gets a caption.
 fn repeats(index: usize, record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let sieve = Sieve::of(&[]).and(Kind::Because, record.rule()?.code);
     let count = |range, most: usize| {
@@ -284,7 +288,7 @@ fn repeats(index: usize, record: &Record, run: &dyn Cluster, lang: Lang) -> Opti
     }
 }
 
-/// Adds to the caption of the end what has been lost or violated, and whether the cluster is stuck.
+/// Extends the final caption with lost writes, violated properties and whether the cluster is stuck.
 pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn Cluster, lang: Lang) {
     let Some(summary) = RunSummary::finished(run) else { return };
     let (lost, mut sentences) = (summary.lost_values(), vec![std::mem::take(&mut caption.text)]);
@@ -305,7 +309,7 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
             "For this protocol, Quorate does not check whether losing a disk caused a write to be lost."
         ));
     }
-    // A slow cluster has no outage, and fails its clients all the same.
+    // A slow cluster can make requests time out without having an outage.
     let count = summary.requests.iter().filter(|request| request.timed_out.is_some()).count();
     if count > 1 && summary.outages.is_empty() {
         sentences.push(said!(lang, "{count} requests did not get a reply in time.", count));
@@ -341,9 +345,9 @@ pub(super) fn add_ending(caption: &mut Caption, scenario: &Scenario, run: &dyn C
     });
     caption.text = sentences.join(lang.marks().space);
     let cause = Cause::of_outage(scenario, run, summary.end).map(|cause| cause.text(lang));
-    // Averaging, and a protocol that has decided, have no writes and thus no outage.
+    // Averaging protocols, and protocols that have already decided, accept no writes and therefore have no outages.
     let missed = || Some(run.stuck().last().filter(|_| summary.is_stuck())?.witness.sentence(lang));
-    // The result of a goal is told without technical terms, which a cause cannot do.
+    // Omit the cause if the scenario has goals, because their results are narrated without technical terms.
     caption.small = cause.or_else(missed).filter(|_| scenario.goals().next().is_none()).unwrap_or_default();
     if summary.verdict.failure().is_some() {
         caption.mood = Mood::Broken;

@@ -1,4 +1,4 @@
-//! Narrates the step that went wrong in a script's run, and the claim that the run did not meet.
+//! Narrates the faulty step in a run of a user's script, and the claim (assertion) that the run failed.
 
 use super::{Said, Stop};
 use crate::diagnosis::replies::forbidden_reply;
@@ -9,7 +9,7 @@ use crate::scenario::{Claim, Kept, Scenario, Words};
 use crate::sim::Cluster;
 use crate::view::{Caption, Mood};
 
-/// The functions that are loaded with script support.
+/// The functions that narrate script failures. They are loaded lazily together with script support.
 pub(super) struct Failures {
     pub add_stops: fn(&mut Vec<Stop>, &Scenario, &dyn Cluster),
     pub caption: fn(&Stop, &Scenario, &dyn Cluster, Lang) -> Option<Caption>,
@@ -26,32 +26,34 @@ impl Functions for Failures {
 
 pub(super) static FAILURES: Late<Failures> = Late::empty();
 
-/// Lets the narrator explain failed scripts in a page that is split into parts.
+/// Registers the functions that narrate script failures. This is needed when the wasm is split into lazily loaded
+/// parts.
 #[doc(hidden)]
 pub fn fill_failures() {
     FAILURES.fill();
 }
 
-/// The event and the line of the step that went wrong in a finished run of a script.
+/// Returns the event index and source line of the faulty step in a script's finished run.
 #[doc(hidden)]
 #[must_use]
 pub fn wrong_line(scenario: &Scenario, run: &dyn Cluster) -> Option<(u32, u32)> {
     diagnosis(scenario, run).and_then(|found| Some((found.event, found.line?)))
 }
 
-/// The event of that step, even if no line can be blamed for it.
+/// Returns the event index of the faulty step in a script's finished run, even if its source line is unknown.
 #[doc(hidden)]
 #[must_use]
 pub fn wrong_event(scenario: &Scenario, run: &dyn Cluster) -> Option<u32> {
     diagnosis(scenario, run).map(|found| found.event)
 }
 
-/// Whether this is a finished run of a script. A story is left to its author, who may want the reader to find the bug.
+/// Returns whether this is a finished run of a script without a story. Stories are excluded because the author may
+/// want the reader to find the bug.
 fn applies(scenario: &Scenario, run: &dyn Cluster) -> bool {
     scenario.script().is_some() && scenario.story.is_empty() && run.memo().is_some()
 }
 
-/// The claims that a run was first judged by, and the one that it does not meet.
+/// The claims against which a run was first checked, and the claim that failed, if any.
 struct Judged(Vec<Claim>, Option<Claim>);
 
 fn unmet(scenario: &Scenario, run: &dyn Cluster) -> Option<Claim> {
@@ -71,7 +73,8 @@ fn diagnosis(scenario: &Scenario, run: &dyn Cluster) -> Option<Diagnosis> {
     Option::clone(&run.memo()?.get_or(|| Diagnosis::of(scenario, run))).filter(|it| it.at >= scenario.start)
 }
 
-/// The stop for the wrong step. A step may leave no record, so the stop names the last record up to its event.
+/// Returns the narration step for the script's faulty step. That step may leave no record, so the result refers to
+/// the last record up to its event.
 fn stop_for(found: &Diagnosis, scenario: &Scenario, run: &dyn Cluster) -> Stop {
     let said = Said::Plain(run.trace().records_until(found.event).saturating_sub(1));
     Stop { at: found.at, event: found.event.max(run.trace().events_until(scenario.start)), said }
@@ -83,7 +86,7 @@ fn diagnosis_at(stop: &Stop, scenario: &Scenario, run: &dyn Cluster) -> Option<D
 
 fn add_stops(stops: &mut Vec<Stop>, scenario: &Scenario, run: &dyn Cluster) {
     if let Some(wrong) = diagnosis(scenario, run).map(|found| stop_for(&found, scenario, run)) {
-        // It replaces the neutral sentences about the step's messages, and precedes the violation.
+        // The diagnosis replaces the neutral captions about the step's messages, and comes before the violation.
         stops.retain(|stop| stop.event != wrong.event || !matches!(stop.said, Said::Plain(_)));
         let result = stops.iter().position(|stop| matches!(stop.said, Said::Broken(_) | Said::End));
         stops.insert(result.unwrap_or(stops.len()), wrong);

@@ -1,9 +1,10 @@
-//! The narrator: chooses the moments of a run that are told, their sentences, and how long each stays.
+//! The narrator, which chooses where playback pauses, which caption to show and for how long.
 //!
-//! Problem: in a run in which forty things happen within a second, captions would only flicker. Idea: the
-//! narrator stops at each new kind of notable event, says a sentence and waits until it can have been read.
-//! Kinds that were told twice are passed quickly, but faults, their consequences and the end are always told. An author's story replaces the narrator's own sentences; if
-//! the event of a beat does not happen, the narrator tells what happened instead.
+//! A run can have dozens of events per second, so captions for all of them would be unreadable. Instead, the
+//! narrator pauses at each new kind of notable event for long enough to read one caption. It skips kinds that it
+//! has already narrated twice, but always narrates faults, their consequences and the end of the run. An author's
+//! story replaces the generated captions. If the event for a story step does not occur, the narrator describes what
+//! happened instead.
 
 crate::model::translations!(crate::tell);
 
@@ -37,17 +38,19 @@ use crate::view::{self, Caption};
 use failure::FAILURES;
 use std::collections::BTreeMap;
 
-/// The number of times that each kind of event is told.
+/// The maximum number of times that the narrator captions each kind of protocol event before it skips further
+/// occurrences.
 const TELLINGS: u32 = 2;
-/// The same for each kind of fault. One that never ends is always told.
+/// The maximum number of times that each kind of fault is narrated. Permanent faults are always narrated.
 const FAULTS_MAX: u32 = 16;
-/// If there are fewer notable stops than this, each kind of ordinary step is told once as well.
+/// If a run has fewer notable narration steps than this, each kind of ordinary protocol step is also narrated once.
 const STOPS_LEAST: usize = 4;
 
 const CHANGED: Text = text!("Replaying the run with your changes.");
 const END: Text = text!("The run ends here.");
 
-/// What the first download does without: it reads no cluster or script, changes no run, and checks no deadline.
+/// The narrator functions that are loaded lazily. The initial download does not need them, because it cannot load
+/// real clusters or scripts, edit runs or check deadlines.
 struct Later {
     steps: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
     plain: fn(usize, &Scenario, &dyn Cluster, Lang) -> Option<Caption>,
@@ -89,65 +92,65 @@ impl Functions for Later {
 
 static LATER: Late<Later> = Late::empty();
 
-/// Lets the narrator tell everything in a page that is split into parts.
+/// Registers the narrator's lazily loaded functions. This is needed when the wasm is split into parts.
 pub(crate) fn fill() {
     LATER.fill();
     view::commands::fill();
     crate::verdict::RunSummary::fill();
 }
 
-/// A moment at which the run pauses for a sentence.
+/// A point at which playback pauses to show a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// The time.
+    /// The simulated time of the step.
     pub at: Time,
-    /// The last event on show, by its index in the run.
+    /// The index of the last event that is displayed at this step.
     pub event: u32,
-    /// The subject of the sentence.
+    /// The subject of the caption.
     pub said: Said,
 }
 
-/// The subject of a stop's sentence. All places are indices.
+/// The subject of a narration step's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Said {
-    /// The scenario, before anything happens.
+    /// The scenario's title, which is shown before anything happens.
     Title,
-    /// A beat of the story.
+    /// The caption is the author's text for the step with this index in the scenario's story.
     Beat(usize),
-    /// A record of the trace.
+    /// The caption describes the record with this index in the run's trace.
     Record(usize),
-    /// A violated property, in the run's list.
+    /// The violation with this index in the run's list of violations.
     Broken(usize),
-    /// A property that did not come true in time, in the run's list.
+    /// A liveness property that missed its deadline, by its index in the run's list.
     Stuck(usize),
-    /// The run was changed by the reader and starts again.
+    /// A notice that the run restarts because the user has changed it.
     Changed,
-    /// A record of the trace, described without technical terms.
+    /// The trace record with this index, described without technical terms.
     Plain(usize),
     /// The end of the run.
     End,
 }
 
 impl Said {
-    /// The index of the story's beat, if it is one.
+    /// Returns the index of the story step, or `None` for any other subject.
     #[must_use]
     pub const fn beat(self) -> Option<usize> {
         if let Self::Beat(place) = self { Some(place) } else { None }
     }
 }
 
-/// All stops of a run, in order.
+/// The narration of a run, as an ordered list of steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tale {
     stops: Vec<Stop>,
     until: Time,
-    /// Whether the story places steps between events, so that the event alone does not determine the stop.
+    /// Whether the story places steps between events, so that the event index alone does not identify a narration step.
     is_timed: bool,
 }
 
 impl Tale {
-    /// The tale of a scenario's run, as far as it is computed. Without a story, or if the run is too long for
-    /// one, the narrator tells it alone. Questions and goals are left out unless the reader `answers` them.
+    /// Builds the narration for the part of a run that has been simulated. All captions are generated if there is
+    /// no story, or if the run is too long for a story. Questions and goals are included only if `answers` is set.
     #[must_use]
     pub fn of(scenario: &Scenario, story: &[Beat], answers: bool, run: &dyn Cluster) -> Self {
         let at = scenario.start;
@@ -164,7 +167,7 @@ impl Tale {
                 return Self::in_order(stops, run);
             }
         }
-        // Events before the first moment shown are not told, except for what a run begins with.
+        // Events before the scenario's start time are not narrated, except for faults that are active from time zero.
         let is_start = at == Time(0) && story.is_empty();
         let mut own: Vec<Stop> =
             at_zero(run).filter(|_| is_start).map(|said| Stop { at, event: first, said }).collect();
@@ -186,7 +189,7 @@ impl Tale {
         }
         own.extend(breaks(run).filter(|stop| stop.event > first).chain(ending));
         own.retain(|stop| is_wanted(story, &stops, stop));
-        // A manual action is told before what else its event has.
+        // A manual action is narrated before the other steps of the same event.
         let acts = LATER
             .get()
             .filter(|_| story.is_empty())
@@ -194,14 +197,14 @@ impl Tale {
         let mut acts = acts.unwrap_or_default();
         acts.retain(|stop| stop.event >= first);
         stops.extend(acts);
-        // Beats come first, also of several stops at the same event.
+        // Story steps come before generated steps of the same event.
         stops.extend(own);
         FAILURES.get().inspect(|late| (late.add_stops)(&mut stops, scenario, run));
         Self { is_timed: story.iter().any(Beat::is_anchored), ..Self::in_order(stops, run) }
     }
 
-    /// The tale of a run that was changed to reach a goal. The story does not describe such a run, so it is
-    /// told without the story, and without technical terms.
+    /// Builds a plain-language narration for a run that the user has changed to reach a goal. The story is omitted
+    /// because it does not describe the changed run.
     #[must_use]
     pub fn plain(scenario: &Scenario, run: &dyn Cluster) -> Self {
         let at = scenario.start;
@@ -216,10 +219,10 @@ impl Tale {
         Self::in_order(stops, run)
     }
 
-    /// Adds a stop for each of the reader's own manual actions.
+    /// Adds a narration step for each of the user's manual actions.
     pub(crate) fn with_acts(mut self, acts: &[Intervention], run: &dyn Cluster) -> Self {
         for stop in LATER.get().map(|later| (later.acts)(acts, run)).unwrap_or_default() {
-            // It is told before what else its event has.
+            // A manual action is narrated before the other steps of the same event.
             let place = self.stops.partition_point(|other| other.event < stop.event);
             if !self.stops.contains(&stop) {
                 self.stops.insert(place, stop);
@@ -228,39 +231,40 @@ impl Tale {
         self
     }
 
-    /// Sorts the stops of a run by event. Stops at the same event stay in their order.
+    /// Creates a narration by sorting the steps by event. The sort is stable.
     fn in_order(mut stops: Vec<Stop>, run: &dyn Cluster) -> Self {
         stops.sort_by_cached_key(|stop| u64::from(stop.event));
         Self { stops, until: run.computed(), is_timed: false }
     }
 
-    /// All stops, in order.
+    /// Returns all narration steps in order.
     #[must_use]
     pub fn stops(&self) -> &[Stop] {
         &self.stops
     }
 
-    /// The time up to which the run was computed when the tale was made.
+    /// Returns the time up to which the run had been simulated when the narration was built.
     #[must_use]
     pub const fn until(&self) -> Time {
         self.until
     }
 
-    /// The index of the stop to tell at an event: the last one up to it. If several belong to the same event,
-    /// the first of them.
+    /// Returns the index of the latest narration step at or before `event`. If several steps share an event,
+    /// returns the first of them.
     #[must_use]
     pub fn at(&self, event: u32) -> Option<usize> {
         self.at_moment((Time(u64::MAX), event))
     }
 
-    /// Like [`Self::at`], but skips steps that are placed at a later time.
+    /// Returns the index of the latest narration step at or before the playback position `now`, which is a time and
+    /// an event number.
     pub(crate) fn at_moment(&self, now: (Time, u32)) -> Option<usize> {
         let order = |stop: &Stop| self.order((stop.at, stop.event));
         let last = self.stops.iter().map(order).rfind(|stop| *stop <= self.order(now))?;
         self.stops.iter().position(|stop| order(stop) == last)
     }
 
-    /// Whether the run has moved beyond a stop.
+    /// Returns whether playback has moved past the narration step.
     pub(crate) fn is_past(&self, stop: &Stop, now: (Time, u32)) -> bool {
         self.order((stop.at, stop.event)) < self.order(now)
     }
@@ -271,34 +275,36 @@ impl Tale {
 }
 
 impl Stop {
-    /// The moment to show for this stop. Usually that is its time; if other events follow at the same time,
-    /// it is the event itself, so that they are not shown yet.
+    /// Returns the position in the run to display for this step. This is usually the step's time. If other events
+    /// follow at the same time, it is the step's event, so that they are not shown yet.
     #[must_use]
     pub fn moment(&self, run: &dyn Cluster) -> Moment {
         let is_last = run.trace().events_until(self.at) == self.event;
         if is_last { Moment::Time(self.at) } else { Moment::Event(self.event) }
     }
 
-    /// The nodes that the author's beat is about; empty for other stops.
+    /// Returns the nodes that the author highlights in this story step. The set is empty for generated steps.
     #[must_use]
     pub fn show(&self, scenario: &Scenario) -> NodeSet {
         let beat = self.said.beat().and_then(|beat| scenario.story.get(beat));
         beat.map(|beat| beat.show).unwrap_or_default()
     }
 
-    /// Like [`Self::show`], but also the node of the step that went wrong in a script.
+    /// Like [`Self::story_highlights`], but returns the faulty node if this step reports a bug in a script.
     pub(crate) fn highlighted(&self, scenario: &Scenario, run: &dyn Cluster) -> NodeSet {
         FAILURES.get().and_then(|late| (late.nodes)(self, scenario, run)).unwrap_or(self.show(scenario))
     }
 
-    /// Whether the highlighted nodes took a wrong step. Outside a story, nodes are highlighted for no other reason.
+    /// Returns whether the nodes are highlighted because they took a faulty step, which is the only reason for
+    /// highlighting outside a story.
     #[doc(hidden)]
     #[must_use]
     pub fn blames(&self, highlighted: NodeSet) -> bool {
         self.said.beat().is_none() && highlighted != NodeSet::EMPTY
     }
 
-    /// The message at which the author has placed this step, which the diagram must show even if it is a heartbeat.
+    /// Returns the message to which the author has anchored this step. The diagram must show it even if it is a
+    /// heartbeat.
     #[doc(hidden)]
     #[must_use]
     pub fn message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
@@ -306,7 +312,7 @@ impl Stop {
         beats.iter().rfind(|beat| beat.cue.is_some())?.message(frame)
     }
 
-    /// The sentence, and the smaller text below it.
+    /// Returns this step's caption, which has a main sentence and smaller text below it.
     #[must_use]
     pub fn caption(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
         if let Some(caption) = FAILURES.get().and_then(|late| (late.caption)(self, scenario, run, lang)) {
@@ -338,7 +344,8 @@ impl Stop {
             Said::Broken(place) => {
                 let broken = run.violations().get(place);
                 let mut caption = broken.map(|broken| view::of_violation(broken, lang)).unwrap_or_default();
-                // Beside a table of what holds, the property's statement would read as one more answer.
+                // Next to a real cluster's results table, the property's statement would be mistaken for another
+                // result.
                 if scenario.cluster.is_some() {
                     caption.small = caption.alert.clone().unwrap_or_default();
                 }
@@ -378,8 +385,9 @@ fn beats(story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Stop> {
     places.filter_map(stop).collect()
 }
 
-/// Whether the narrator's own stop is needed in a story: only between two told beats if a beat between them
-/// is missing from the run. Beats that are still being written do not count as missing.
+/// Returns whether an automatically generated caption should be kept. If the author wrote a story, generated
+/// captions only replace story steps whose events did not occur in the run. Draft story steps do not count as
+/// missing.
 fn is_wanted(story: &[Beat], told: &[Stop], own: &Stop) -> bool {
     if story.is_empty() {
         return true;
@@ -393,7 +401,7 @@ fn is_wanted(story: &[Beat], told: &[Stop], own: &Stop) -> bool {
     story.get(before..after).is_some_and(|missing| !missing.iter().all(Beat::is_draft))
 }
 
-/// The faults with which a run begins.
+/// Returns caption subjects for the faults that begin at time zero.
 fn at_zero(run: &dyn Cluster) -> impl Iterator<Item = Said> {
     let records = run.trace().records().iter().take_while(|record| record.at() == Time(0));
     let is_fault = |(_, record): &(usize, &Record)| {
@@ -402,7 +410,7 @@ fn at_zero(run: &dyn Cluster) -> impl Iterator<Item = Said> {
     records.enumerate().filter(is_fault).take(FAULTS_MAX as usize).map(|(place, _)| Said::Record(place))
 }
 
-/// Stops for violations and for properties that did not come true in time.
+/// Returns narration steps for safety violations and missed deadlines.
 fn breaks(run: &dyn Cluster) -> impl Iterator<Item = Stop> {
     let broken = run.violations().iter().enumerate();
     let broken =
@@ -415,15 +423,16 @@ fn breaks(run: &dyn Cluster) -> impl Iterator<Item = Stop> {
     }))
 }
 
-/// Stops for events with at least this notice after the event `first`. Each kind of event is told `tellings`
-/// times. Ordinary steps are only told soon after that event.
+/// Returns narration steps for the events after `first` whose importance is at least `notice_min`. Each kind of
+/// event is narrated up to `narrations_per_kind` times. Ordinary protocol steps are narrated only shortly after
+/// `first`.
 fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<Stop> {
     let (trace, spec) = (run.trace(), run.spec());
     let mut often: BTreeMap<(u8, u8), u32> = BTreeMap::new();
     let is_start = first == trace.events_until(Time(0));
     let mut begun: Vec<bool> = run.faults().iter().map(|fault| is_start && fault.from == Time(0)).collect();
     let mut stops: Vec<Stop> = Vec::new();
-    // The rules that are still looked for. A long run repeats the others millions of times.
+    // Track which rules still need narration, because a long run repeats the others millions of times.
     let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= least).collect::<Vec<bool>>();
     let (mut wanted, mut splits) = (all_wanted(), 0);
     let mut from = trace.records_until(first);
@@ -438,13 +447,13 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         let record = &trace.records()[place];
         from = place + 1;
         if let Detail::Fault { which, opens } = record.detail() {
-            // Ends of faults that began before the first moment shown are not told.
+            // Do not narrate the end of a fault that began before the displayed part of the run.
             let is_known =
                 begun.get_mut(which).is_some_and(|is_open| std::mem::replace(is_open, opens) != opens);
             if !is_known || (0..begun.len()).any(|open| begun[open] && hides(run, open, which)) {
                 continue;
             }
-            // What follows a split is news, even if the same kinds of events were told before.
+            // Events after a partition are worth narrating, even if the same kinds were narrated before.
             let kind = run.faults().get(which).map(|fault| &fault.kind);
             if opens && splits < TELLINGS && matches!(kind, Some(FaultType::Partition { .. })) {
                 splits += 1;
@@ -460,7 +469,7 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
             continue;
         }
         let (at, event) = (record.at(), trace.event_of(place));
-        // An event may have several notable steps, but one ordinary step stands for the others.
+        // Narrate every notable protocol step of an event, but at most one ordinary step.
         let is_new = is_notable || stops.last().is_none_or(|stop| stop.event != event);
         if is_new && (*told <= FAULTS_MAX || lasts(run, record)) && view::has_sentence(record, run) {
             stops.push(Stop { at, event, said: Said::Record(place) });
@@ -480,8 +489,8 @@ fn lasts(run: &dyn Cluster, record: &Record) -> bool {
         && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
 }
 
-/// Whether the fault with the index `open` is a partition that severs all links of the cut with the index `which`. The
-/// beginning and the end of that cut then change nothing.
+/// Returns whether the fault at index `open` is a partition that already severs all links that the fault at index
+/// `which` cuts. In that case, the start and end of the cut have no effect.
 fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
     let kind = |place: usize| run.faults().get(place).map(|fault| &fault.kind);
     let (Some(FaultType::Partition { groups }), Some(FaultType::Cut { from, to })) =
@@ -492,19 +501,19 @@ fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
     view::sides(groups, run.rule().nodes()).all(|side| side.and(*from).is_empty() || side.and(*to).is_empty())
 }
 
-/// The record in which a node took the role that it has before a place of the trace; `None` if it is down.
+/// Returns the record of the node's last role change before the given trace index, or `None` if the node is down.
 fn role_before(trace: &Trace, node: NodeId, place: usize) -> Option<&Record> {
     let last = trace.last(0..place, &Sieve::of(&[Kind::Role, Kind::Crash]).at(node), &mut |_, _| true)?;
     Some(&trace.records()[last]).filter(|record| record.kind == Kind::Role)
 }
 
-/// The rank of the role that a node takes; 0 if the record says something else.
+/// Returns the prominence of the role that a node takes in `record` (higher for leaders), or 0 if the record is not
+/// a role change.
 fn rank(spec: &Spec, record: &Record) -> u8 {
     record.role().and_then(|role| spec.roles.get(usize::from(role))).map_or(0, |role| role.rank)
 }
 
-/// The record of the message's arrival with which an event begins, and the record of its sending; `None` if
-/// it begins otherwise.
+/// Returns the arrival and send records of the message that triggered `event`, or `None` if no message triggered it.
 fn arrival(trace: &Trace, event: u32) -> Option<(Record, Record)> {
     let record = *trace.event(event).iter().find(|record| record.kind == Kind::Arrive)?;
     Some((record, *trace.sending(&record)?))

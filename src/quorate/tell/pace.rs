@@ -1,4 +1,4 @@
-//! The pace of a tale: the time that a sentence stays, and the speed of virtual time between two sentences.
+//! Narration pacing: how long each caption is displayed, and how fast virtual time advances between captions.
 
 use super::{Stop, arrival};
 use crate::model::{Lang, Time, Tone};
@@ -10,17 +10,17 @@ const BEGIN_MS: f64 = 1_200.0;
 const WORD_MS: f64 = 250.0;
 /// Time to read a Chinese character, in ms.
 const CHARACTER_MS: f64 = 120.0;
-/// The number of records that are searched for messages in flight.
+/// The maximum number of earlier trace records to search for in-flight messages.
 const BACK_MAX: usize = 400;
 
-/// The reader's language, pace and part in the story.
+/// The reader's language, reading speed and ability to interact with a story.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Reader {
-    /// The language.
+    /// The language of the narration.
     pub lang: Lang,
-    /// The time that they take to read, relative to the usual: 2 for twice as long.
+    /// A multiplier for the reading time. A value of 2 displays each caption for twice as long.
     pub pace: f64,
-    /// Whether they can answer questions and try goals.
+    /// Whether the reader can answer questions and attempt goals.
     pub answers: bool,
 }
 
@@ -47,8 +47,8 @@ pub fn reading_ms(text: &str) -> f64 {
     if wide + words == 0.0 { 0.0 } else { BEGIN_MS + wide * CHARACTER_MS + words * WORD_MS }
 }
 
-/// The time at which playing slows down before a stop: the sending of the message that arrives at the stop, or that
-/// is in flight then.
+/// Returns the time at which playback slows down before a narration step. This is the send time of the message that
+/// arrives at the step, or that is in flight at that time.
 #[must_use]
 pub fn approach(run: &dyn Cluster, stop: &Stop) -> Time {
     let (trace, spec) = (run.trace(), run.spec());
@@ -68,10 +68,11 @@ pub fn approach(run: &dyn Cluster, stop: &Stop) -> Time {
     in_the_air.map_or(stop.at, |record| record.at())
 }
 
-/// The most wall time for a stretch without news, in seconds.
+/// The maximum wall-clock time spent playing an uneventful period, in seconds.
 const HURRY_S: f64 = 2.2;
 
-/// The ratio of virtual to wall time that passes a stretch without news in `HURRY_S` seconds.
+/// Returns the playback speed (virtual time per unit of wall-clock time) that plays an uneventful period in
+/// `FAST_FORWARD_SECONDS`.
 #[must_use]
 pub fn hurry(from: Time, until: Time) -> f64 {
     until.0.saturating_sub(from.0) as f64 / (HURRY_S * 1e6)

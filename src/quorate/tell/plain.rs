@@ -1,5 +1,5 @@
-//! Tells a run without technical terms: what breaks, which node leads, what clients are told. For readers who
-//! changed the run to reach a goal.
+//! Narrates a run in non-technical language, covering faults, leader changes and replies to clients. This narration
+//! is for readers who edited the run to reach a goal.
 
 use super::{Said, Stop, rank, role_before};
 use crate::model::{Lang, NodeId, Outcome, Spec, said};
@@ -7,20 +7,20 @@ use crate::scenario::TOLD_MAX;
 use crate::sim::{Cluster, Detail, Kind, Loss, Record, Sieve};
 use crate::view::{self, names};
 
-/// The lowest rank of a role that stands out most, such as a leader or the holder of a lock.
+/// The minimum rank of a prominent role, such as leader or lock holder.
 const FIRST_RANK: u8 = 2;
-/// The most times that a node is said to take such a role.
+/// The maximum number of changes to a prominent role that are narrated.
 pub(super) const ROLES_MAX: usize = 100;
 
-/// The stops after the event `first` that can be told without technical terms, and the end. After each change
-/// only the first answer to a client is told, and of messages lost by chance or by hand only the first of
-/// each. Of the changes of roles, the first [`ROLES_MAX`] are told.
+/// Returns the non-technical narration steps after the event `first`, followed by the end of the run. The steps
+/// include only the first client reply after each change, the first randomly lost message, the first manually
+/// dropped message, and the first [`ROLE_CHANGES_MAX`] role changes.
 pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
     let trace = run.trace();
     let (mut roles, mut is_heard) = (0, false);
     let mut untold = vec![Loss::Chance, Loss::Hand];
     let mut stops: Vec<Stop> = Vec::new();
-    // What happened long before does not matter for what is news.
+    // Much older records do not affect which events are worth narrating.
     let mut from = trace.records_until(first).saturating_sub(TOLD_MAX);
     let faults = Sieve::of(&[Kind::Crash, Kind::Boot, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change]);
     let changes = and_first_ranks(faults, run.spec());
@@ -36,7 +36,7 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
             Detail::Crash { .. } | Detail::Pause | Detail::Resume => true,
             Detail::Fault { .. } | Detail::Change { .. } => view::has_sentence(record, run),
             Detail::Return { outcome, .. } => !is_heard && is_plain(outcome),
-            // Messages lost to a cut or a crash are not told, as the cause already was.
+            // Skip messages lost to a cut link or a crash, because that fault has already been narrated.
             Detail::Vanish { why, .. } => {
                 let place = untold.iter().position(|loss| *loss == why);
                 place.map(|place| untold.remove(place)).is_some()
@@ -68,23 +68,23 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
     stops
 }
 
-/// Lets the records in which a node takes a role of the first rank pass a sieve as well.
+/// Extends a filter to also match records in which a node takes a prominent role.
 fn and_first_ranks(sieve: Sieve, spec: &Spec) -> Sieve {
     let roles = spec.roles.iter().zip(0..=u8::MAX).filter(|(role, _)| role.rank >= FIRST_RANK);
     roles.fold(sieve, |sieve, (_, code)| sieve.and(Kind::Role, code))
 }
 
-/// The role of the first rank that a node has before a place of the trace.
+/// Returns the prominent role, if any, that a node has just before the given trace index.
 fn held(run: &dyn Cluster, node: NodeId, place: usize) -> Option<u8> {
     role_before(run.trace(), node, place).filter(|record| rank(run.spec(), record) >= FIRST_RANK)?.role()
 }
 
-/// Whether an outcome is an answer that can be told: a success or a refusal.
+/// Returns whether a client reply is worth narrating, which is true of successes and rejections.
 pub(super) fn is_plain(outcome: Outcome) -> bool {
     outcome.is_yes() || outcome == Outcome::Refused
 }
 
-/// The sentence for a request or a reply, if its client has a name.
+/// Describes a client request or reply, or returns `None` if the client has no name.
 pub(super) fn of_named_client(
     record: &Record,
     scenario: &crate::scenario::Scenario,
@@ -102,7 +102,7 @@ pub(super) fn of_named_client(
     Some(said!(lang, "{me} replies “{told}” to {client}.", me, told, client))
 }
 
-/// The sentence for such a record.
+/// Describes a trace record in one non-technical sentence.
 pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
     let me = record.node;
     match record.detail() {

@@ -1,12 +1,13 @@
-//! Chooses the one moment that stands for a run, on a poster or in the gallery.
+//! Chooses the moment of a run to show in its preview image (poster) and in the gallery.
 
 use super::{Said, Stop, Tale};
 use crate::scenario::{Scenario, Task};
 use crate::sim::Cluster;
 
-/// The telling moment of a computed run: the step that its story marks as the poster, or else its first question or its
-/// last step. Without a story it is the first violation, or else the last thing that the narrator tells. `None` if the
-/// author has chosen a start, or nothing happens.
+/// Returns the narration step to use for the preview image of a computed run. This is the story step marked as the
+/// poster, falling back to the first question and then to the last step. Without a story, it is the first violation
+/// or the last narrated event. Returns `None` if nothing happens, or if the author has set a start time and marked
+/// no step.
 #[must_use]
 pub fn poster(scenario: &Scenario, run: &dyn Cluster) -> Option<Stop> {
     let tale = Tale::of(scenario, &scenario.story, true, run);

@@ -1,4 +1,5 @@
-//! Tells the run of a row of a cluster's table. Its title has the answer, so it stops only for the last loss.
+//! Narrates a run that illustrates one row of a real cluster's fault-tolerance table. The title already gives the
+//! result, so playback pauses only for the last failure.
 
 use super::{Said, Stop, breaks};
 use crate::model::{FOLLOW, Lang, PROMOTE, said};
@@ -17,16 +18,17 @@ pub(super) fn is_row(scenario: &Scenario) -> bool {
     let has_answer = ANSWER_OPENINGS.iter().any(|opening| scenario.text.en.starts_with(opening));
     // The text of a lesson is its author's.
     let is_answered = has_answer && scenario.cluster.is_some() && scenario.story.is_empty();
-    // MySQL fails over by an operator's commands.
+    // MySQL failover is driven by operator commands.
     let commands = [PROMOTE, FOLLOW].map(|name| scenario.spec().timer(name));
     let is_command = |hand: &Intervention| matches!(hand, Intervention::Timeout { timer, .. } if commands.contains(&Some(*timer)));
     is_answered && scenario.interventions.iter().all(is_command)
 }
 
-/// The stops after the event `first`; `None` if the scenario is no such run, or no longer.
+/// Returns the narration steps after the event `first`, or `None` if the scenario does not illustrate a table row,
+/// for example because it was edited.
 ///
-/// The first violation is told at the end, unless two nodes lead there: the row's answer is then the split brain.
-/// A write that a failover has lost is the only thing told.
+/// The first violation is narrated at the end, unless the run ends with two leaders, in which case the row's result
+/// is the split brain. If a failover loses a write, only that loss is narrated.
 pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Option<Vec<Stop>> {
     if !is_row(scenario) {
         return None;
@@ -52,7 +54,7 @@ pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Optio
     Some(stops)
 }
 
-/// Replaces the sentence for a crash in the run of a row, if other nodes go down with it.
+/// Replaces the caption of a crash with the number of crashed nodes if several crash at the same time.
 pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cluster, lang: Lang) {
     let records = run.trace().records();
     let since = &records[records.partition_point(|other| other.at() < record.at())..];

@@ -1,4 +1,5 @@
-//! Tells a short test run of a script step by step. A script has no rules that explain it, so its answers are told.
+//! Narrates a short test run of a script step by step. Scripts do not report which rules they apply, so the
+//! narration describes their replies instead.
 
 use super::{Said, Stop, breaks};
 use crate::model::{Lang, Notice, Outcome, Time, Tone, said};
@@ -6,11 +7,13 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Detail, Kind, Record};
 use crate::view::{self, Caption};
 
-/// The most events of the run, and the most stops before its violation.
+/// The maximum number of events in a script's test run that is still narrated event by event. `NARRATION_STEPS_MAX`
+/// limits the number of captions before the violation.
 const EVENTS_MAX: u32 = 300;
 const STOPS_MAX: usize = 40;
 
-/// The stops from the event `first` on, up to a violation; `None` unless a script has a short run with one, or with claims.
+/// Returns the narration steps from the event `first` up to the first violation. Returns `None` unless this is a
+/// short run of a script that has a violation or claims.
 pub(super) fn steps(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Option<Vec<Stop>> {
     let trace = run.trace();
     let violated = run.violations().first().map(|violation| violation.event);
@@ -32,7 +35,7 @@ pub(super) fn steps(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Optio
         }
         Some(stops).filter(|stops| stops.len() <= STOPS_MAX)
     };
-    // A refusal leads to no violation, but may be why nothing happens.
+    // A rejection cannot cause a violation, but it may explain a lack of progress.
     let with_refusals = violated.is_none().then(|| told(&[Tone::Routine])).flatten();
     let mut stops = with_refusals.or_else(|| told(&[Tone::Routine, Tone::No]))?;
     stops.extend(breaks(run).map(|stop| Stop { event: stop.event.max(first), ..stop }));
@@ -40,7 +43,7 @@ pub(super) fn steps(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Optio
     Some(stops)
 }
 
-/// The way in which a record of an event is told, if it is.
+/// Returns the constructor for a record's narration step, or `None` if the record is not narrated.
 fn subject(
     run: &dyn Cluster,
     event: &[Record],
@@ -50,7 +53,7 @@ fn subject(
     let (trace, spec) = (run.trace(), run.spec());
     let tone = |record| Some(spec.messages.get(usize::from(trace.sending(record)?.sends()?.code))?.tone);
     let is_plain = if record.kind == Kind::Send {
-        // An answer: neither a broadcast, nor routine, nor caused by a copy.
+        // Only narrate replies. Skip broadcasts, routine messages and duplicates.
         let is_original = |record| trace.message(record, spec).is_some_and(|name| !name.copy);
         let mut sent = event.iter().filter(|other| other.kind == Kind::Send);
         is_original(record)
@@ -69,7 +72,7 @@ fn subject(
     (view::has_sentence(record, run) && trace.notice(record, spec) == Notice::Notable).then_some(Said::Record)
 }
 
-/// The caption of a decision, or of a message that is sent or arrives, with its body below.
+/// Returns the caption for a decision, or for sending or receiving a message. The message body appears below the text.
 pub(super) fn caption(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<Caption> {
     let (trace, me, peer) = (run.trace(), record.node, record.peer);
     if let Some((_, command)) = record.decides() {

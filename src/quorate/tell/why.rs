@@ -1,7 +1,7 @@
-//! Explains a part of the picture by the rules that caused it, and the quorum behind them.
+//! Explains an element of the diagram in terms of the protocol rules and the quorum that caused it.
 //!
-//! Usually a single event explains it. If a node was only told an outcome, the event that first produced the
-//! outcome is explained as well.
+//! A single event usually suffices. If a node only learned an outcome from another node, the event that first
+//! produced the outcome is explained as well.
 
 use super::rank;
 use super::won::{Quorum, Trip, replayed_max};
@@ -9,10 +9,10 @@ use crate::model::{Index, Lang, NodeId, NodeSet, Notice, Spec, Time, said};
 use crate::sim::{Cluster, Detail, Frame, Health, Kind, MessageName, NodeFrame, Record, Sieve, Trace};
 use crate::view::names;
 
-/// Something whose reason can be asked.
+/// An element of the diagram for which the user can request an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
-    /// The present role of a node.
+    /// The current role of a node.
     Node(NodeId),
     /// The sending of a message.
     Message(MessageName),
@@ -20,26 +20,26 @@ pub enum Topic {
     Slot(NodeId, u32),
 }
 
-/// The reasons for something, each from an event of the run.
+/// An explanation of a node's role, a message or a decided slot, derived from the events of the run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Why {
     topic: Topic,
     reasons: Vec<Reason>,
 }
 
-/// The reason for a single record.
+/// The rules and the quorum that caused one trace record.
 #[derive(Clone, Debug, PartialEq)]
 struct Reason {
-    /// The record that it explains.
+    /// The record being explained.
     made: Record,
-    /// The rules that fired, the nearest first.
+    /// The trace records of the protocol rules that led to the explained record, starting with the most direct cause.
     rules: Vec<Record>,
-    /// The quorum behind it, with all its votes.
+    /// The quorum that led to the record, with all its votes.
     quorum: Quorum,
 }
 
 impl Reason {
-    /// The reason for the record at a place of the trace, whose node is in `group`.
+    /// Finds the cause of the record at a trace index. The record's node must be in `group`.
     fn of(run: &mut dyn Cluster, trip: &mut Trip, group: NodeSet, place: usize) -> Option<Self> {
         let (trace, spec) = (run.trace(), run.spec());
         let made = trace.records()[place];
@@ -63,15 +63,16 @@ impl Reason {
 }
 
 impl Why {
-    /// The reason for something at the present moment of the run; `None` if no rule explains it. For a node, also
-    /// that for the last notable thing it has done since it took its role.
+    /// Explains a topic at the run's current position, or returns `None` if no rule explains it. For a node, this
+    /// also explains its last notable action since it took its current role.
     #[must_use]
     pub fn of(run: &mut dyn Cluster, topic: Topic) -> Option<Self> {
         let most = replayed_max(run);
         Self::within(run, topic, most)
     }
 
-    /// Like [`Self::of`], but replays no more than `most` events to find the votes.
+    /// Explains a node's role, a message or a decided slot like [`Self::of`], but replays at most `most` events to
+    /// reconstruct the votes.
     #[must_use]
     pub fn within(run: &mut dyn Cluster, topic: Topic, most: u32) -> Option<Self> {
         let (at, event) = run.moment();
@@ -114,13 +115,13 @@ impl Why {
         (!reasons.is_empty()).then_some(Self { topic, reasons })
     }
 
-    /// The subject of the question.
+    /// Returns the element being explained.
     #[must_use]
     pub const fn topic(&self) -> Topic {
         self.topic
     }
 
-    /// Whether the reason still applies at another moment of the same run.
+    /// Returns whether the explanation is still valid in another frame of the same run.
     #[must_use]
     pub fn holds(&self, frame: &Frame) -> bool {
         let node = |node: NodeId| frame.nodes.get(node.index()).filter(|node| node.health != Health::Crashed);
@@ -137,7 +138,8 @@ impl Why {
         }
     }
 
-    /// All reasons, in sentences, each time named once: a rule speaks of the moment at which it fired.
+    /// Formats the explanation as sentences. Each rule describes the state when it fired, so it is prefixed with
+    /// that time unless the previous rule has the same time.
     #[must_use]
     pub fn text(&self, spec: &Spec, lang: Lang) -> String {
         let mut named = None;
@@ -157,7 +159,7 @@ impl Why {
                 named = Some(at);
             }
             told.extend(quorum.iter().flatten().map(|ring| {
-                // Some rules name the votes and how many are needed.
+                // Some rules already state the votes received and the votes needed.
                 let sum = [ring.weight, ring.threshold];
                 let mut facts = rules.iter().filter_map(Record::rule);
                 let is_told = facts.any(|rule| rule.args.windows(2).any(|pair| pair == sum));
@@ -171,8 +173,8 @@ impl Why {
     }
 }
 
-/// The last notable thing that a node did up to the present moment, or whatever it does in the present event, by
-/// its place in the trace.
+/// Returns the trace index of the node's action in the current event or, failing that, of its most recent notable
+/// action.
 fn latest(run: &dyn Cluster, node: NodeId) -> Option<usize> {
     let ((at, event), trace) = (run.moment(), run.trace());
     let (spec, until) = (run.spec(), trace.after(at).min(trace.records_until(event)));
@@ -186,7 +188,7 @@ fn latest(run: &dyn Cluster, node: NodeId) -> Option<usize> {
     last(present, Notice::Step).or_else(|| last(0, Notice::Notable))
 }
 
-/// Whether a record only says that an idle node has heard of another epoch, which needs no explanation.
+/// Returns whether a record only shows an idle node learning of a new epoch, which needs no explanation.
 fn is_at_rest(trace: &Trace, spec: &Spec, place: usize) -> bool {
     let records = trace.records();
     let own = records[place];
@@ -197,8 +199,8 @@ fn is_at_rest(trace: &Trace, spec: &Spec, place: usize) -> bool {
         && !trace.event(trace.event_of(place)).iter().any(|record| record.kind == Kind::Decide)
 }
 
-/// The rule behind a record, or the record itself if it is a rule. For a new role it is the most notable rule of
-/// the event; for a decision or a message, the last rule before it.
+/// Returns the rule that caused a record, or the record itself if it is a rule. For a role change, this is the
+/// event's most notable rule. For a decision or a message, it is the last preceding rule.
 fn rule(trace: &Trace, spec: &Spec, place: usize) -> Option<Record> {
     let event = trace.event(trace.event_of(place));
     let record = trace.records().get(place)?;
@@ -214,8 +216,7 @@ fn rule(trace: &Trace, spec: &Spec, place: usize) -> Option<Record> {
     nearest.or_else(gravest).copied().or_else(|| why_answered(trace, place))
 }
 
-/// The rule by which a node answers a message, if the answer had to wait for the disk and is in a later
-/// event.
+/// Returns the rule that caused a reply that waited for a disk write and was therefore sent in a later event.
 fn why_answered(trace: &Trace, place: usize) -> Option<Record> {
     let records = trace.records();
     let answer = records.get(place)?;
@@ -229,9 +230,9 @@ fn why_answered(trace: &Trace, place: usize) -> Option<Record> {
     event.iter().rfind(|record| record.kind == Kind::Because).copied()
 }
 
-/// The record from which an outcome comes. For a decision, the first node in `group` (if not empty) that
-/// decided the same; for a role, the change to the same role at the node whose message arrived, or, if the
-/// role can be granted, that message itself.
+/// Returns the index of the record in which an outcome originated. For a decision, this is the first identical
+/// decision in `group` (or at any node if `group` is empty). For a role change, it is the same change at the sender
+/// of the triggering message, or the message itself if the role can be granted.
 fn source(trace: &Trace, spec: &Spec, group: NodeSet, place: usize) -> Option<usize> {
     let records = trace.records();
     let (own, event) = (records[place], trace.event_of(place));
@@ -241,7 +242,7 @@ fn source(trace: &Trace, spec: &Spec, group: NodeSet, place: usize) -> Option<us
     }
     // An event may decide several slots.
     let rank = rank(spec, &own);
-    // A node that only steps back did not do so because of a decision.
+    // Stepping down is not caused by a decision.
     let is_news = own.kind == Kind::Decide;
     let decided = if is_news { Some(&own) } else { has(Kind::Decide).filter(|_| rank > 0) };
     if let Some(decided) = decided {

@@ -1,5 +1,5 @@
-//! Finds the quorum that an event completes. After the event the node no longer has it in its state, but
-//! people want to see it.
+//! Reconstructs the quorum that an event completed so that it can be displayed. The node itself discards the votes
+//! after that event.
 
 use super::arrival;
 use crate::model::{Fact, Gathering, NodeSet, Spec, Tone};
@@ -7,39 +7,42 @@ use crate::sim::{Cluster, Frame, Kind, Moment, Record, Sieve};
 use crate::view::TallyRing;
 use std::ops::Range;
 
-/// The most events that are replayed at once on the way to a moment, in a small cluster.
+/// The maximum number of events that are replayed to reconstruct a quorum's votes in a small cluster.
 const REPLAYED_MAX: u32 = 32_768;
-/// The number of further nodes with which an event takes about as long again.
+/// Scales the replay limit to the cluster size. Replaying an event is assumed to cost
+/// `1 + nodes / NODES_PER_REPLAY_COST_UNIT` times as much as in a small cluster.
 const SLOWING_NODES: u32 = 32;
-/// The most records that are searched for the votes that a node has heard.
+/// The maximum number of records to search for the votes that a node has received.
 const HEARD_MAX: usize = 1_000_000;
 
-/// The most events of a run that are replayed at once.
+/// Returns the maximum number of events to replay when reconstructing a quorum's votes. The limit is lower for
+/// larger clusters.
 pub fn replayed_max(run: &dyn Cluster) -> u32 {
     REPLAYED_MAX / (1 + run.rule().nodes() as u32 / SLOWING_NODES)
 }
 
-/// An event is too far away to find out whether it completed a quorum.
+/// The error returned when finding an event's quorum would need too much replaying or searching.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct TooFar;
 
-/// The quorum that an event completed; `None` if it completed none.
+/// The quorum that an event completed, or `Ok(None)` if it did not complete a quorum.
 pub(super) type Quorum = Result<Option<TallyRing>, TooFar>;
 
-/// A trip to the events whose quorums are wanted, and back.
+/// Seeks to events to find their quorums within a replay budget, then restores the run's position.
 pub(super) struct Trip {
     home: Moment,
-    /// The number of events that may still be replayed, besides the way back; `None` if that alone is too far.
+    /// The number of events that may still be replayed after reserving enough to seek back, or `None` if seeking
+    /// back alone exceeds the budget.
     left: Option<u32>,
 }
 
 impl Trip {
-    /// A trip that replays no more than `most` events.
+    /// Creates a lookup that replays at most `events_max` events.
     pub(super) fn new(run: &dyn Cluster, most: u32) -> Self {
         Self { home: here(run), left: most.checked_sub(way_before(run, run.moment().1)) }
     }
 
-    /// Goes to an event and finds its quorum.
+    /// Seeks to an event and returns the quorum that it completed.
     pub(super) fn quorum(&mut self, run: &mut dyn Cluster, event: u32) -> Quorum {
         let is_vote =
             |(_, sent): &(Record, Record)| sent.sends().is_some_and(|sent| is_yes(run.spec(), sent));
@@ -54,20 +57,19 @@ impl Trip {
         if life.len() > HEARD_MAX { Err(TooFar) } else { Ok(learnt(run, event, life)) }
     }
 
-    /// Moves the run back to where it was.
     pub(super) fn end(self, run: &mut dyn Cluster) {
         run.seek(self.home);
     }
 }
 
-/// The number of events that are replayed to reach the state before an event.
+/// Returns the number of events that must be replayed to reach the state before `event`.
 fn way_before(run: &dyn Cluster, event: u32) -> u32 {
     let before = event.saturating_sub(1);
     run.replays_from(Moment::Event(before)).map_or(0, |from| before.saturating_sub(from))
 }
 
-/// The quorum that an event completed, with all its votes; `None` if it completed none. The run is moved back
-/// to where it was.
+/// Returns the quorum that an event completed, with all its votes, or `None` if it did not complete a quorum. The
+/// run's position is restored afterwards.
 pub fn won(run: &mut dyn Cluster, event: u32) -> Option<TallyRing> {
     let here = here(run);
     let ring = completed(run, event);
@@ -75,7 +77,7 @@ pub fn won(run: &mut dyn Cluster, event: u32) -> Option<TallyRing> {
     ring
 }
 
-/// The present moment of a run, exact to the event.
+/// Returns the run's current position, precise enough to seek back to the same event.
 pub fn here(run: &dyn Cluster) -> Moment {
     let (at, event) = run.moment();
     let is_later = run.trace().event(event).first().is_none_or(|record| record.at() < at);
@@ -100,13 +102,12 @@ fn completed(run: &mut dyn Cluster, event: u32) -> Option<TallyRing> {
     TallyRing::of(&frame, node, run.rule(), spec).filter(TallyRing::is_won)
 }
 
-/// Whether a message is a yes.
 fn is_yes(spec: &Spec, message: Fact) -> bool {
     spec.messages.get(usize::from(message.code)).is_some_and(|word| word.tone == Tone::Yes)
 }
 
-/// The quorum that an event completed at a node that had not asked for votes, such as a learner: the nodes
-/// that have told it the same in `life`, the records since it started.
+/// Returns the quorum that an event completed at a node that did not request votes, such as a learner. The quorum
+/// consists of the nodes that sent it the same message in `incarnation`, the range of records since it started.
 fn learnt(run: &mut dyn Cluster, event: u32, life: Range<usize>) -> Option<TallyRing> {
     run.seek(Moment::Event(event));
     let mut frame = Frame::default();

@@ -1,28 +1,28 @@
-//! What the quorum rules of a cluster guarantee, whatever happens in its run.
+//! Analyses the guarantees that a cluster's quorum rules provide in every possible run.
 
 use crate::model::{COPIES, NodeId, NodeSet, Rule, Spec, Text};
 use crate::quorum::{Survival, apart, fork_sides, survival};
 use crate::sim::Cluster;
 
-/// Two quorums that must overlap and do not.
+/// Two quorums that are required to overlap but are disjoint.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Gap {
     /// The two quorums.
     pub quorums: [NodeSet; 2],
-    /// The harm that can follow.
+    /// A description of what can go wrong because the two quorums are disjoint.
     pub why: Text,
     /// Whether both are quorums of the same phase.
     pub is_of_one_phase: bool,
 }
 
-/// The quorum rules of a cluster. Their analysis can be slow, so it takes place on demand.
+/// The quorum rules of a cluster. They are analysed on demand because the analysis can be slow.
 #[derive(Clone, Debug, Default)]
 pub struct Configuration {
     spec: Option<&'static Spec>,
-    /// One rule for each group of nodes that decides separately.
+    /// The quorum rule of each group of nodes that decides separately, such as a shard.
     rules: Vec<Rule>,
-    /// Whether every write needs a quorum by these rules.
+    /// Whether the protocol acknowledges a write only after a quorum, as defined by `rules`, has accepted it.
     needs_quorums: bool,
 }
 
@@ -36,13 +36,12 @@ impl PartialEq for Configuration {
 impl Eq for Configuration {}
 
 impl Configuration {
-    /// The configuration of a protocol with these rules.
     pub(crate) const fn new(spec: &'static Spec, rules: Vec<Rule>) -> Self {
         Self { spec: Some(spec), rules, needs_quorums: false }
     }
 
     pub(super) fn of(run: &dyn Cluster) -> Self {
-        // Each node reports its path when it starts.
+        // Each node reports its write path when it starts.
         let first = || run.write_paths().iter().take(run.rule().nodes());
         let mut rules: Vec<Rule> = first().map(|change| change.rule.clone()).collect();
         rules.dedup();
@@ -51,7 +50,7 @@ impl Configuration {
         Self { needs_quorums: needs_quorums && !run.spec().phases.is_empty(), ..Self::new(run.spec(), rules) }
     }
 
-    /// The first two quorums that must overlap and do not.
+    /// Returns the first pair of quorums that are required to overlap but are disjoint.
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {
         self.rules.iter().find_map(|rule| {
@@ -63,7 +62,8 @@ impl Configuration {
         })
     }
 
-    /// The heaviest node, if the protocol tolerates Byzantine nodes and that node alone could fork the log.
+    /// Returns the node with the highest weight if the protocol is Byzantine fault tolerant and that node alone
+    /// could fork the log.
     #[must_use]
     pub fn lone_forker(&self) -> Option<NodeId> {
         let (spec, rule) = (self.spec.filter(|spec| spec.byzantine.is_some())?, self.rules.first()?);
@@ -72,8 +72,8 @@ impl Configuration {
         fork_sides(rule, &phases, NodeSet::only(heaviest)).map(|_| heaviest)
     }
 
-    /// The greatest Byzantine weight with which any two quorums still share an honest node; `None` unless the protocol
-    /// tolerates Byzantine nodes, and votes decide.
+    /// Returns the maximum Byzantine weight at which any two quorums still share an honest node. Returns `None`
+    /// unless the protocol is Byzantine fault tolerant and its quorums are defined by vote thresholds.
     #[must_use]
     pub fn byzantine_weight_tolerated(&self) -> Option<u32> {
         let spec = self.spec.filter(|spec| spec.byzantine.is_some())?;
@@ -82,7 +82,8 @@ impl Configuration {
         Some(both.min()?.saturating_sub(rule.total().0 + 1))
     }
 
-    /// The fewest nodes that reach the highest threshold, each with its votes and the heaviest first, and that threshold.
+    /// Returns the smallest set of nodes that reaches the highest threshold, and that threshold. The nodes are
+    /// paired with their weights and sorted by descending weight.
     pub(crate) fn heaviest_quorum(&self) -> Option<(Vec<(NodeId, u32)>, u32)> {
         let [rule] = &self.rules[..] else { return None };
         let rule =
@@ -103,7 +104,7 @@ impl Configuration {
         })
     }
 
-    /// The votes that a quorum needs, and the total; `None` unless one threshold holds for all phases and nodes.
+    /// Returns the quorum threshold and the total votes, or `None` unless all phases and nodes use the same threshold.
     pub(crate) fn threshold(&self) -> Option<(u32, u32)> {
         let [rule] = &self.rules[..] else { return None };
         let mut thresholds = rule.thresholds();
@@ -112,8 +113,8 @@ impl Configuration {
             .then(|| (thresholds[0], rule.total().0))
     }
 
-    /// The fewest nodes whose crash leaves no quorum, with the votes that are left and those that are needed; `None` unless
-    /// votes decide.
+    /// Returns the smallest set of nodes whose crash leaves no quorum, the remaining votes and the required votes.
+    /// Returns `None` unless quorums are defined by vote thresholds.
     #[must_use]
     pub fn fatal_crashes(&self) -> Option<(NodeSet, u32, u32)> {
         let of_rule = |rule: &Rule| {
@@ -132,8 +133,8 @@ impl Configuration {
             .min_by_key(|(nodes, ..)| nodes.len())
     }
 
-    /// The number of nodes that may crash, whichever they are, with a quorum left; and the number of nodes in the smallest
-    /// quorum of all phases. `None` if quorums do not decide, or there are none.
+    /// Returns the number of arbitrary crashes that the cluster tolerates, and the size of the smallest set that is
+    /// a quorum in every phase. Returns `None` if writes do not depend on quorums or no quorum exists.
     #[must_use]
     pub fn crashes_and_smallest_quorum(&self) -> Option<(u32, u32)> {
         let of_rule = |rule: &Rule| {

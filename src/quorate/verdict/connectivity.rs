@@ -1,13 +1,14 @@
-//! Follows the roles and links of a run, and says whether a shard could acknowledge a write at a moment.
+//! Tracks the roles and links in a run to determine whether a shard could acknowledge a write at a given time.
 
 use super::Window;
 use crate::model::{NodeId, NodeSet, OutageCause, Rule, Span, Time, WritePath};
 use crate::sim::{Cluster, Detail, Kind, PathChange, Reach, Record, Weather};
 
-/// The loss from which the links can explain that writes keep timing out, in parts per million.
+/// The minimum message loss rate that can explain repeated write timeouts, in parts per million.
 const LOSSY: u32 = 100_000;
 
-/// What is known of a node.
+/// The state that determines whether a node can acknowledge a write: its role, the nodes that it depends on, and
+/// the peers that it can reach.
 #[derive(Clone)]
 struct Node<'a> {
     id: NodeId,
@@ -16,7 +17,7 @@ struct Node<'a> {
     epoch: u32,
     leads: bool,
     is_candidate: bool,
-    /// The nodes that it can exchange messages with, itself included; none if it is down or paused.
+    /// The nodes that this node can exchange messages with, including itself. Empty if it is down or paused.
     reach: NodeSet,
 }
 
@@ -27,14 +28,14 @@ impl Node<'_> {
     }
 }
 
-/// The state of all nodes after some records of a run.
+/// The roles and reachability of all nodes at one point in a run.
 #[derive(Clone)]
 pub(crate) struct Connectivity<'a> {
     run: &'a dyn Cluster,
     needs_leader: bool,
     nodes: Vec<Node<'a>>,
     faults: Weather,
-    /// The nodes that have been servers.
+    /// The nodes that have acted as servers, rather than only as controllers or other helpers, at any time so far.
     servers: NodeSet,
 }
 
@@ -52,12 +53,12 @@ impl<'a> Connectivity<'a> {
         }
     }
 
-    /// The state at a time.
+    /// Computes the connectivity at the time `at`.
     pub(crate) fn at(run: &'a dyn Cluster, needs_leader: bool, at: Time) -> Self {
         Self::within(run, &Window::default(), needs_leader, at)
     }
 
-    /// The state at a time in a window.
+    /// Computes the connectivity at the time `at`, which must be in `window`.
     pub(crate) fn within(run: &'a dyn Cluster, window: &Window, needs_leader: bool, at: Time) -> Self {
         let (trace, mut state) = (run.trace(), Self::new(run, needs_leader));
         for index in window.records(run, &[Kind::Fault, Kind::Role], trace.after(at)) {
@@ -67,7 +68,7 @@ impl<'a> Connectivity<'a> {
         state
     }
 
-    /// The same state without a fault of the plan.
+    /// Deactivates the fault with the given index in the plan.
     pub(crate) fn without(mut self, fault: usize) -> Self {
         self.faults.set_active(self.run.faults(), fault as u16, false);
         self.update_reach();
@@ -103,7 +104,7 @@ impl<'a> Connectivity<'a> {
             .for_each(|(id, node)| node.reach = reach.peers(id));
     }
 
-    /// The reason why no node of a shard could acknowledge a write; `None` if one could.
+    /// Returns why no node in a shard could acknowledge a write, or `None` if some node could.
     pub(crate) fn outage(&self, shard: NodeSet) -> Option<OutageCause> {
         let nodes = shard.iter().map(|id| &self.nodes[id.index()]);
         let servers = nodes.filter(|node| node.path.is_server && !node.reach.is_empty());
@@ -142,7 +143,7 @@ impl<'a> Connectivity<'a> {
         }))
     }
 
-    /// The nodes that could acknowledge a write, each with the servers that it reaches.
+    /// Returns the nodes that could acknowledge a write, each with the servers that it can reach.
     pub(crate) fn writers(&self) -> Vec<(NodeId, NodeSet)> {
         let can_write = |node: &Node<'_>| match self.needs_leader {
             true => node.leads && self.leader_lack(node).is_none(),
@@ -154,7 +155,7 @@ impl<'a> Connectivity<'a> {
         up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reach.and(servers))).collect()
     }
 
-    /// The servers that reach a node of each shard that could acknowledge a write.
+    /// Returns the servers that can reach a writable node in every shard.
     pub(crate) fn served(&self, shards: &[NodeSet]) -> NodeSet {
         let writers = self.writers();
         let of_shard = |shard: &NodeSet| {
@@ -164,7 +165,8 @@ impl<'a> Connectivity<'a> {
         shards.iter().map(of_shard).fold(NodeSet::full(self.nodes.len()), NodeSet::and)
     }
 
-    /// The servers that are served, and the others; `None` unless there are both, or if a split brain leaves no clear side.
+    /// Splits the servers into available and unavailable servers. Returns `None` if either set is empty or a split
+    /// brain makes the division ambiguous.
     pub(crate) fn sides(&self, shards: &[NodeSet]) -> Option<[NodeSet; 2]> {
         let served = self.served(shards);
         let is_split = self.writers().iter().all(|(_, reach)| !served.minus(*reach).is_empty());
@@ -172,8 +174,8 @@ impl<'a> Connectivity<'a> {
             .filter(|sides| !is_split && !sides.contains(&NodeSet::EMPTY))
     }
 
-    /// The votes that a node which could acknowledge a write reaches, the votes that it needs, and the total. Of several such
-    /// nodes, it is the one that misses most. `None` unless votes decide.
+    /// Returns the reachable, required and total votes for the writable node that reaches the fewest votes. Returns
+    /// `None` unless quorums are defined by vote thresholds.
     pub(crate) fn margin(&self) -> Option<(u32, u32, u32)> {
         let of_writer = |(id, _): (NodeId, NodeSet)| {
             let Node { path, rule, reach, .. } = &self.nodes[id.index()];
@@ -192,7 +194,7 @@ impl<'a> Connectivity<'a> {
         self.writers().into_iter().filter_map(of_writer).min()
     }
 
-    /// What can make writes fail although each shard has a node that reaches all that it needs.
+    /// Returns a reason why writes may fail even though every shard has a writable node.
     pub(crate) fn hindrance(&self, shards: &[NodeSet]) -> Option<OutageCause> {
         let (reach, writers) = (Reach::new(self.run.plan(), &self.faults), self.writers());
         let is_orphaned = |(node, _): &(NodeId, NodeSet)| self.nodes[node.index()].lacks_controllers();
@@ -211,7 +213,8 @@ impl<'a> Connectivity<'a> {
         }
     }
 
-    /// The longest of the slow round trips without which a shard would lack something, or something else.
+    /// Returns the round-trip time of the slowest delayed link that a shard needs for writes. A link is needed if
+    /// dropping all links that are at least as slow would cause an outage or change its cause.
     fn slowest_needed(&self, shards: &[NodeSet]) -> Option<Span> {
         let reach = Reach::new(self.run.plan(), &self.faults);
         let is_needed = |time: &Span| {
@@ -231,13 +234,15 @@ impl<'a> Connectivity<'a> {
             .all(|other| other != node && (self.faults.cuts(node, other) || self.faults.cuts(other, node)))
     }
 
-    /// What a leader lacks. It only needs the last phase, in which nodes of later epochs take no part.
+    /// Returns what prevents a leader from acknowledging a write. A leader only needs the last phase, in which
+    /// nodes with later epochs do not participate.
     fn leader_lack(&self, leader: &Node<'_>) -> Option<OutageCause> {
         let followers = leader.reach.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);
         self.lack(leader, followers.collect(), 1 << leader.rule.phases().saturating_sub(1).min(7))
     }
 
-    /// What a node lacks on its write path, if it needs some `phases` and counts only some `voters`.
+    /// Returns what prevents a node from acknowledging a write, considering only `voters` and the phases in the bit
+    /// mask `phases`.
     fn lack(&self, node: &Node<'_>, voters: NodeSet, phases: u8) -> Option<OutageCause> {
         let WritePath { coordinator, participants, replicas: (replicas, copies), clients, obstacle, .. } =
             node.path;
@@ -259,7 +264,7 @@ impl<'a> Connectivity<'a> {
         let missing =
             if replicas.and(reach).len() < copies.into() { participants.or(replicas) } else { participants };
         let missing = Some(missing.minus(reach)).filter(|missing| !missing.is_empty());
-        // One preempted proposer is no obstacle.
+        // A single preempted proposer does not block writes.
         obstacle
             .filter(|cause| *cause != OutageCause::CompetingProposers)
             .or(missing.map(OutageCause::WaitingForReplica))
@@ -291,7 +296,7 @@ impl<'a> Connectivity<'a> {
     }
 }
 
-/// `None` if any node lacks nothing, or else what the node lacks that is nearest to acknowledging a write.
+/// Returns the blocker of the node that is closest to acknowledging a write, or `None` if any node is unblocked.
 fn least(lacks: impl Iterator<Item = Option<OutageCause>>) -> Option<OutageCause> {
     let distance = |cause: &OutageCause| match cause {
         OutageCause::WaitingForReplica(missing) => (0, missing.len() as u32),

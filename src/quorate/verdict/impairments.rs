@@ -1,9 +1,9 @@
-//! What the faults of a run do to the cluster, and when.
+//! Describes how and when each fault in a run affects the cluster.
 
 use crate::model::{NodeId, NodeSet, Time};
 use crate::sim::{Cluster, FaultSpec, FaultType, Shutdown};
 
-/// The state in which a fault keeps nodes or links.
+/// The effect of an active fault on nodes or links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImpairmentKind {
     /// The node has crashed or stopped.
@@ -18,7 +18,7 @@ pub enum ImpairmentKind {
     DiskStalled(NodeId),
     /// These nodes are the smaller of the two sides of a partition.
     CutOff(NodeSet),
-    /// A partition has this many sides, other than two.
+    /// The network is partitioned into this many groups. Two-way partitions use `CutOff` instead.
     Split(usize),
     /// Messages from the first nodes to the second are dropped.
     Unreachable(NodeSet, NodeSet),
@@ -30,15 +30,15 @@ pub enum ImpairmentKind {
     WrongClock(NodeSet),
 }
 
-/// A fault, as far as it helps to explain an outcome.
+/// The effect and time range of a fault, simplified for use in explanations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Impairment {
-    /// What it does.
+    /// The fault's effect.
     pub kind: ImpairmentKind,
-    /// Its start.
+    /// The time at which the fault starts.
     pub from: Time,
-    /// Its end; `None` if it is permanent.
+    /// The time at which the fault ends, or `None` if it is permanent.
     pub until: Option<Time>,
 }
 
@@ -74,24 +74,24 @@ impl Impairment {
         Self { kind, from: fault.from, until: fault.until }
     }
 
-    /// Those of the faults that begin within a run.
+    /// Returns the impairments for all faults that start in the computed part of a run.
     pub(super) fn all(run: &dyn Cluster) -> Vec<Self> {
         let faults = run.faults().iter().filter(|fault| fault.from <= run.computed());
         faults.map(|fault| Self::of(fault, run.rule().nodes())).collect()
     }
 
-    /// Whether it is in effect at any time from `from` to `until`, both included.
+    /// Returns whether the fault is active at any time in `from..=until`.
     #[must_use]
     pub fn overlaps(&self, from: Time, until: Time) -> bool {
         self.from <= until && self.until.is_none_or(|end| from < end)
     }
 
-    /// Whether it stops this node, or puts it on the smaller side of a partition.
+    /// Returns whether the fault stops `node` or puts it on the smaller side of a partition.
     pub(crate) fn silences(&self, node: NodeId) -> bool {
         self.stops(node) || matches!(self.kind, ImpairmentKind::CutOff(nodes) if nodes.contains(node))
     }
 
-    /// Whether it keeps this node from doing anything.
+    /// Returns whether the fault crashes, powers off or pauses `node`.
     #[must_use]
     pub fn stops(&self, node: NodeId) -> bool {
         [ImpairmentKind::Down(node), ImpairmentKind::Unpowered(node), ImpairmentKind::Paused(node)]

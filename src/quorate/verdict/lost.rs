@@ -1,8 +1,8 @@
-//! Finds the acknowledged writes that are lost: no disk has them, or the cluster went on without them.
+//! Finds lost writes: acknowledged writes that are on no disk, or that the cluster continued without.
 //!
-//! A node has a write if it holds it, or holds in its place something written later or at the same time. A log has its
-//! entries, and those that it compacted into its snapshot; an acceptor has what it accepted. In a register, the value
-//! identifies its write, because each value is written only once.
+//! A write survives on a node that stores it, or that has overwritten it with a later or concurrent write. A log
+//! stores its entries and those compacted into its snapshot. An acceptor stores the value that it accepted. In a
+//! register, the value identifies the write, because each value is written only once.
 
 use super::tenures;
 use crate::check::writes_end;
@@ -10,19 +10,21 @@ use crate::model::{Arg, ArgKind, Cell, Index, Inspection, NodeId, Op, Outcome, R
 use crate::sim::{Cluster, Continuation, Detail, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
-/// Everything that some nodes hold.
+/// The requests and values stored by a set of nodes.
 #[derive(Default)]
 struct Holdings {
     requests: BTreeSet<RequestId>,
     values: BTreeSet<Value>,
-    /// For each slot, the request that was last added for it.
+    /// The request most recently recorded for each log slot. It avoids inserting the same request again for every
+    /// replica.
     slots: Vec<Option<RequestId>>,
-    /// Whether any of them shows a place in which a write could be stored.
+    /// Whether any of the nodes exposes storage that could contain a write.
     shown: bool,
 }
 
 impl Holdings {
-    /// Adds the request in a slot. Most nodes have the same one there, which is added only once.
+    /// Adds the request stored in a slot. Repeats are skipped, because most nodes have the same request in a given
+    /// slot.
     fn add(&mut self, slot: u32, request: RequestId) {
         let slot = slot as usize;
         if self.slots.len() <= slot {
@@ -34,7 +36,7 @@ impl Holdings {
     }
 }
 
-/// Returns the indices in the history of the lost writes; `None` if the protocol does not show where it stores writes.
+/// Returns the history indices of the lost writes, or `None` if the protocol does not expose where it stores writes.
 pub(super) fn find(run: &dyn Cluster) -> Option<Vec<u32>> {
     let (honest, liars) = (NodeId::all(run.rule().nodes()), run.rule().liars());
     let honest = honest.filter(|node| !liars.contains(*node));
@@ -61,9 +63,11 @@ fn acknowledged(run: &dyn Cluster) -> impl Iterator<Item = (u32, &Operation)> {
     operations.filter(|(_, one)| written(one).is_some() && matches!(one.returned, Some((.., Outcome::Done))))
 }
 
-/// The acknowledged writes that are not held; `None` if no node shows where it stores writes.
+/// Returns the history indices of the acknowledged writes that are not stored, or `None` if no node exposes its
+/// storage.
 fn missing(run: &dyn Cluster, held: &Holdings) -> Option<Vec<u32>> {
-    // For each key, and last for none, the latest time at which a write that is still held may have taken effect.
+    // For each key, the latest time at which a stored write may have taken effect. The last element is for writes
+    // without a key.
     let mut latest = [None; 257];
     let key = |one: &Operation| one.command.op.key().map_or(256, |key| usize::from(key.0));
     let is_held = |one: &&Operation| written(one).is_some_and(|value| held.values.contains(&value));
@@ -78,8 +82,9 @@ fn missing(run: &dyn Cluster, held: &Holdings) -> Option<Vec<u32>> {
     held.shown.then(|| acknowledged(run).filter(|(_, one)| !is_kept(one)).map(|(index, _)| index).collect())
 }
 
-/// The acknowledged writes that the last leader lacks, so that the cluster went on without them. A leader that merely lags
-/// violates nothing. `None` if there is no such leader, or its log is no longer the one with which it led.
+/// Returns the acknowledged writes that the cluster continued without, because they are missing from the last
+/// leader's log. A violation is required, which rules out a leader that merely lags. Returns `None` if there is no
+/// such leader, or if it no longer has the log that it had as leader.
 fn abandoned(run: &dyn Cluster, end: &dyn Continuation) -> Option<Vec<u32>> {
     let leaders = tenures::leaders(run, &super::Window::default()).into_iter();
     let leader = leaders
@@ -126,7 +131,7 @@ fn holdings<'a>(
     cells_of: &dyn Fn(NodeId, &mut Vec<Cell>),
 ) -> Holdings {
     let is_register = |cell: &&Cell| matches!(cell.name, Arg::Key(_) | Arg::Packed(ArgKind::Key, _));
-    // A node with an erased disk no longer shows its registers, or the one value that was chosen.
+    // A node whose disk was erased no longer exposes its registers or the chosen value.
     let (has_chosen, mut erased) = (|| writes_end(run) > Some(Time(0)), run.erased_cells().iter());
     let mut held =
         Holdings { shown: erased.any(|cell| is_register(&cell) || has_chosen()), ..Holdings::default() };
@@ -152,7 +157,7 @@ fn holdings<'a>(
             let same = acknowledged(run).filter(|(_, one)| written(one) == command.op.value());
             held.requests.extend(same.map(|(_, one)| one.command.request));
         }
-        // A write in doubt is in its prepared record, and takes effect when the outcome is known.
+        // An in-doubt write is stored in its prepare record and takes effect once the outcome is known.
         held.requests.extend(seen.transactions.iter().map(|open| open.command.request));
         cells.clear();
         cells_of(node, &mut cells);
@@ -167,7 +172,8 @@ fn holdings<'a>(
             }
         }
     }
-    // A single decision has the slot 0. Not every protocol shows where it is stored, so only an erased disk can lose it.
+    // Single-decree protocols use slot 0. Not all of them expose where the decision is stored, so it counts as lost
+    // only if a disk was erased.
     let first = Index(u32::from(!run.erased_cells().is_empty()));
     let in_snapshot = decided().filter(|(slot, _)| (first..=compacted).contains(slot));
     in_snapshot.for_each(|(slot, command)| held.add(slot.0, command.request));

@@ -1,5 +1,5 @@
-//! Summarises and judges a run. [`RunSummary`] has the facts; the badge, sweeps, comparisons and the narrator only
-//! present them.
+//! Summarises a run and determines its verdict. [`RunSummary`] computes the facts, which the verdict badge, sweeps,
+//! comparisons and the narrator only present.
 //!
 //! | Information | Source |
 //! |---|---|
@@ -42,7 +42,7 @@ use crate::model::{Lang, NodeSet, PropertyWord, Standing, Text, Time, Undecided}
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
 
-/// Whether the answer to an operation is what has broken a property.
+/// Returns whether the reply to `operation` caused `violation`.
 #[doc(hidden)]
 #[must_use]
 pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::model::Violation) -> bool {
@@ -51,24 +51,24 @@ pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::mod
         && violation.witness.args.iter().any(|(_, arg)| is_own(*arg))
 }
 
-/// The outcome of a run, the worst first.
+/// The overall outcome of a run. Variants are ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
-    /// A write was acknowledged, and no disk has it or the cluster went on without it. Usually a property is violated too.
+    /// An acknowledged write is on no disk, or the cluster continued without it. Usually a property is violated too.
     Lost,
-    /// A property broke that must always hold.
+    /// A safety property was violated.
     Unsafe,
     /// The cluster does not serve its clients, and does not recover if the run continues.
     Stuck,
-    /// Nothing was found, but the run reached the limit of events, or a check gave up.
+    /// No failure was found, but the run reached the event limit or a check gave up.
     Undecided,
-    /// None of these.
+    /// No problem was found.
     Fine,
 }
 
 impl Outcome {
-    /// All outcomes, the worst first.
+    /// All outcomes, from worst to best.
     pub const ALL: [Self; 5] = [Self::Lost, Self::Unsafe, Self::Stuck, Self::Undecided, Self::Fine];
 
     /// The outcome of a finished run.
@@ -78,28 +78,29 @@ impl Outcome {
     }
 }
 
-/// A reason why a run is not fine.
+/// A failure or inconclusive result found in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// An acknowledged write is lost.
     LostWrite,
-    /// A property broke at this time.
+    /// A safety property was violated at this time.
     Broken(&'static PropertyWord, Time),
-    /// A property missed its deadline at this time, is still overdue at the end, and not only because nodes are left
-    /// behind.
+    /// A liveness property missed its deadline at this time and is still overdue at the end, for a reason other
+    /// than lagging nodes.
     Missed(&'static PropertyWord, Time),
-    /// The cluster is stuck at the end, although no deadline has passed yet.
+    /// The cluster cannot serve clients at the end of the run and does not recover, although no liveness deadline
+    /// has passed yet.
     NoService,
-    /// Continuing the run has not shown whether the cluster is stuck.
+    /// Extending the run did not establish whether the cluster is stuck.
     ServiceUndecided,
-    /// The run reached a limit of size at this time.
+    /// The run reached a size limit at this time.
     CutShort(Time),
-    /// A property could not be decided, first at this time.
+    /// A property check became inconclusive at this time.
     Undecided(&'static PropertyWord, Time),
 }
 
 impl Finding {
-    /// The outcome of a run in which nothing worse is found.
+    /// Returns the outcome of a run in which this is the worst finding.
     #[must_use]
     pub const fn outcome(self) -> Outcome {
         match self {
@@ -110,7 +111,7 @@ impl Finding {
         }
     }
 
-    /// The property that it is about; `None` if it is about the end of the run.
+    /// Returns the affected property, or `None` if the finding concerns the end of the run.
     #[must_use]
     pub const fn property(self) -> Option<&'static PropertyWord> {
         match self {
@@ -121,7 +122,7 @@ impl Finding {
         }
     }
 
-    /// Its time; `None` if it is about the state at the end of the run.
+    /// Returns the time of the finding, or `None` if it concerns the final state of the run.
     #[must_use]
     pub const fn at(self) -> Option<Time> {
         match self {
@@ -132,27 +133,28 @@ impl Finding {
         }
     }
 
-    /// Its place among equally bad findings: the first one is named.
+    /// Returns the sort key that breaks ties between equally severe findings. The first finding is the one reported.
     pub(crate) fn rank(self, standings: &[Standing]) -> Option<usize> {
         standings.iter().position(|of| Some(of.word) == self.property())
     }
 }
 
-/// All that was found in a run.
+/// The combined results of all checks on a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Verdict {
-    /// The findings, the worst first; among those of one kind, the earliest first.
+    /// The findings, most severe first. Findings of the same kind are in chronological order.
     pub findings: Vec<Finding>,
-    /// The nodes that have missed a deadline while the cluster works. That is no failure.
+    /// The nodes that missed a liveness deadline while the rest of the cluster was working. This does not count as
+    /// a failure.
     pub behind: NodeSet,
-    /// The checks that do not apply to the run, each with the reason. The findings are those of the others.
+    /// The checks that do not apply to this run, each with the reason. They produce no findings.
     pub unchecked: Vec<Undecided>,
 }
 
 impl Verdict {
-    /// The part of the verdict that does not need the state at the end: for a run that is still being computed, and for
-    /// a recording, which does not show all that its nodes hold.
+    /// Computes a verdict from the property checks alone, without the final state. Use it for a run that is still
+    /// being computed, or for a recording, which does not expose the full state of its nodes.
     #[must_use]
     pub fn of_properties(run: &dyn Cluster) -> Self {
         let broken = run.violations().iter().map(|broken| Finding::Broken(broken.property, broken.at));
@@ -180,8 +182,8 @@ impl Verdict {
     }
 }
 
-/// The checks that do not apply to a run: those that a Byzantine node rules out, and missed deadlines while timers only fire
-/// manually.
+/// Returns the checks that do not apply to a run, either because it has a Byzantine node or because a deadline was
+/// missed while timers only fire manually.
 #[must_use]
 pub(crate) fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
     let missed =
@@ -190,7 +192,8 @@ pub(crate) fn unchecked(run: &dyn Cluster) -> Vec<Undecided> {
     skipped.chain(missed.map(|missed| Undecided::without_timers(missed.property))).collect()
 }
 
-/// Says which properties were not checked, and why; `None` if there are none. Each check is its name and the English reason.
+/// Describes which properties were not checked and why, or returns `None` if `checks` is empty. Each item is a
+/// property name and the reason in English.
 #[doc(hidden)]
 #[must_use]
 pub fn not_checked<'a>(checks: impl IntoIterator<Item = (&'a str, &'a str)>, lang: Lang) -> Option<String> {

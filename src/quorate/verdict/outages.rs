@@ -1,7 +1,8 @@
 //! Finds the intervals in which no node of a shard could acknowledge a write.
 //!
-//! They follow from the roles, the faults and each node's `WritePath`, so they need no client. The history has the last
-//! word: a write that succeeds refutes an outage, and writes that keep failing show one that the reach of the nodes does not explain.
+//! Outages are inferred from the roles, the faults and each node's `WritePath`, so they can be found without any
+//! clients. However, the client history takes precedence. A successful write rules out an outage, and repeatedly
+//! failing writes reveal outages that connectivity does not explain.
 
 use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome, Window};
@@ -10,21 +11,23 @@ use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::sim::{ClientPlan, Cluster, FaultType, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
-/// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
+/// The time allowed for start-up, in addition to five round trips, if the first leader is appointed rather than
+/// elected.
 const START_UP: Span = Span::ms(100);
-/// The time without an acknowledged write from which slow or lossy links count as an outage.
+/// The longest time without an acknowledged write before slow or lossy links count as an outage.
 const GAP_MAX: Span = Span::ms(1_000);
 
-/// The length of an outage that only the continued run shows. It takes the last moment of the run.
+/// The length of the placeholder outage that is appended to a run that ends stuck but in which no ongoing outage
+/// was detected.
 const IMMINENT: Span = Span(1);
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OutagePhase {
-    /// Its start, and the event with which it starts.
+    /// The time and event number at which the phase starts.
     pub from: (Time, u32),
-    /// Its cause.
+    /// The reason why writes cannot be acknowledged during the phase.
     pub cause: OutageCause,
 }
 
@@ -32,35 +35,35 @@ pub struct OutagePhase {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outage {
-    /// The nodes of the shard; all nodes if there is only one.
+    /// The nodes of the affected shard, or all nodes if the cluster is not sharded.
     pub shard: NodeSet,
-    /// Its causes, one after another. There is at least one.
+    /// The consecutive parts of the outage, each with one cause, in chronological order. Never empty.
     pub phases: Vec<OutagePhase>,
-    /// Its end, or that of the run.
+    /// The time at which the outage ends, or the end of the run if it is still ongoing.
     pub until: Time,
-    /// The event that ends it; `None` if it lasts to the end of the run.
+    /// The event that ends the outage, or `None` if it lasts until the end of the run.
     pub end_event: Option<u32>,
 }
 
 impl Outage {
-    /// Its start.
+    /// Returns the time at which the outage starts.
     #[must_use]
     pub fn from(&self) -> Time {
         self.phases[0].from.0
     }
 
-    /// Its length.
+    /// Returns the duration of the outage.
     #[must_use]
     pub fn length(&self) -> Span {
         self.until - self.from()
     }
 
-    /// Whether it only stands for what the continued run shows.
+    /// Returns whether this outage is only a marker at the very end of a run that turned out to be stuck.
     pub(crate) fn is_imminent(&self) -> bool {
         self.end_event.is_none() && self.length() <= IMMINENT
     }
 
-    /// Whether it is in effect at a time.
+    /// Returns whether the outage is ongoing at the time `at`.
     pub(crate) fn covers(&self, at: Time) -> bool {
         self.from() <= at && (at < self.until || self.end_event.is_none())
     }
@@ -71,7 +74,7 @@ impl Outage {
         self.phases.iter().zip(ends).map(|(phase, until)| (phase.from.0, until, phase.cause))
     }
 
-    /// The same, with each election joined to the time without a leader around it.
+    /// Returns the start, end and cause of each phase, merging each election with the adjacent leaderless phases.
     #[must_use]
     pub fn joined_periods(&self) -> Vec<(Time, Time, OutageCause)> {
         let mut periods: Vec<_> = self.periods().collect();
@@ -85,7 +88,7 @@ impl Outage {
         periods
     }
 
-    /// The cause that lasts longest. The time of an election counts as time without a leader.
+    /// Returns the cause with the longest total duration. Elections count as time without a leader.
     #[must_use]
     pub fn cause(&self) -> OutageCause {
         let mut totals: Vec<(OutageCause, u64)> = Vec::new();
@@ -104,14 +107,14 @@ impl Outage {
         }
     }
 
-    /// An outage that only the requests show.
+    /// Creates an outage that was detected from client requests rather than from connectivity.
     fn observed(shard: NodeSet, (from, until): (Time, Time), cause: OutageCause, run: &dyn Cluster) -> Self {
         let event = |at: Time| run.trace().events_until(at);
         let phases = vec![OutagePhase { from: (from, event(from)), cause }];
         Self { shard, phases, until, end_event: (until < run.computed()).then(|| event(until)) }
     }
 
-    /// Appends an outage that begins where this one ends, and returns whether it does.
+    /// Appends `next` if it starts exactly when this outage ends. Returns whether it was appended.
     fn absorb(&mut self, next: &Self) -> bool {
         let is_adjacent = self.until == next.from();
         if is_adjacent {
@@ -121,7 +124,7 @@ impl Outage {
         is_adjacent
     }
 
-    /// The part of it between two times; `None` if that is empty.
+    /// Clips the outage to a time range, or returns `None` if the result is empty.
     fn within(&self, from: Time, until: Time, run: &dyn Cluster) -> Option<Self> {
         let (from, until) = (from.max(self.from()), until.min(self.until));
         let first = self.phases.partition_point(|phase| phase.from.0 <= from) - 1;
@@ -137,7 +140,8 @@ impl Outage {
     }
 }
 
-/// Returns the outages in a window of a run, by their start. If the verdict is that it `ends_stuck`, one of them lasts to its end.
+/// Returns the outages in a window of a run, sorted by start time. If `ends_stuck` is set, one of them lasts until
+/// the end of the run.
 pub(super) fn find(
     run: &dyn Cluster,
     window: &Window,
@@ -150,12 +154,12 @@ pub(super) fn find(
     if run.write_paths().is_empty() || end == Time(0) {
         return Vec::new();
     }
-    // A script has the role of a leader, whether or not it uses it.
+    // Every script declares a leader role, even if it never uses that role.
     let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
     let mut outages: Vec<Outage> = Vec::new();
     let state = |at: Time| Connectivity::within(run, window, needs_leader, at);
-    // The first moment of a gap at which something hinders writes, with the cause.
+    // Finds the first time in a gap at which something impedes writes, and the cause.
     let hindrance = |(from, until): (Time, Time)| {
         let starts = run.faults().iter().map(|fault| fault.from).filter(|at| (from..until).contains(at));
         let hindered = |at| Some((at, state(at).hindrance(&shards)?));
@@ -199,7 +203,7 @@ pub(super) fn find(
             own.push(observed(gap, hindrance(gap).map_or(OutageCause::Other, |(_, cause)| cause)));
         }
         for (called, gap) in long_gaps(explained(&own), &writes, run, window) {
-            // A client that only asks nodes which cannot serve it says nothing about the links.
+            // A client that only contacts unavailable nodes provides no evidence about the links.
             let is_received = &mut |_, call: &Record| state(call.at()).served(&shards).contains(call.node);
             let calls = [called, Time(gap.1.0 - GAP_MAX.0 / 2)]
                 .map(|at| run.trace().records().partition_point(|record| record.at() < at));
@@ -225,8 +229,8 @@ pub(super) fn find(
     outages
 }
 
-/// Whether no write has met the permanent crash of a coordinator. If the cluster is serving all the same, the next write
-/// makes another node take over, so the time until then is no outage.
+/// Returns whether the outage is a permanent coordinator crash that no write has encountered yet. If the cluster is
+/// still available, the next write makes another node take over, so the time until then is not an outage.
 fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster) -> bool {
     let [OutagePhase { cause: OutageCause::BlockedOnCoordinator(coordinator), .. }] = outage.phases[..]
     else {
@@ -240,7 +244,7 @@ fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster
             .all(|write| write.ended().is_some_and(|at| at <= outage.from() + run.plan().round_trip()))
 }
 
-/// Returns the intervals of each shard in which no node has what it needs, start-up included.
+/// Returns, for each shard, the intervals in which every node's write path is blocked, including start-up.
 fn infer(run: &dyn Cluster, window: &Window, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
     let (trace, end) = (run.trace(), run.computed());
     let kinds: &[Kind] = if needs_leader { &[Kind::Fault, Kind::Role] } else { &[Kind::Fault] };
@@ -266,7 +270,7 @@ fn infer(run: &dyn Cluster, window: &Window, shards: &[NodeSet], needs_leader: b
     }
 }
 
-/// Notes the state of a shard after an event. A state that lasts no time leaves no trace.
+/// Updates `outages` with a shard's state after an event. States of zero duration are discarded.
 fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, now: (Time, u32), end: Time) {
     let last = outages.last_mut().filter(|last| last.end_event.is_none() || last.until == now.0);
     match (last, cause) {
@@ -313,8 +317,8 @@ fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<
     outage.within(from, outage.until, run)
 }
 
-/// Returns the outage, unless writes were sent and acknowledged within it. Then it returns those parts between them in which
-/// a write has failed, or with which a stuck run ends.
+/// Returns the whole outage unless writes were sent and acknowledged during it. Otherwise, splits it around those
+/// writes and keeps only the parts that contain a failed write or end a stuck run.
 fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Cluster) -> Vec<Outage> {
     let sent = |from: Time, until: Time| {
         let later = &writes[writes.partition_point(|one| one.operation.called < from)..];
@@ -337,7 +341,8 @@ fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Clus
     parts
 }
 
-/// The writes that get their result, each with the time. Where nodes may vote no, a rejection is a result too.
+/// Returns the completed writes with their completion times. If nodes may vote no, a rejected write also counts as
+/// completed.
 fn served<'a>(
     writes: &[&'a Request],
     run: &dyn Cluster,
@@ -350,8 +355,8 @@ fn served<'a>(
     })
 }
 
-/// Returns the intervals outside the `explained` ones in which writes fail and none succeeds. One client's timeouts must
-/// have given it two turns at every node. At the end of a stuck run, one failure is enough.
+/// Returns the intervals outside `explained` in which writes fail and none succeeds. Some client must have timed
+/// out often enough to try every node twice. At the end of a stuck run, one failure is enough.
 fn unexplained(
     mut explained: Vec<(Time, Time)>,
     writes: &[&Request],
@@ -365,7 +370,7 @@ fn unexplained(
     if !is_stuck && (has_locks || window.timeouts(run).len() < 2 * run.rule().nodes()) {
         return Vec::new();
     }
-    // A write that gets its result was served while it waited, unless that took longer than the protocol's deadline.
+    // The time spent waiting for a completed write is not an outage, unless it exceeded the protocol's deadline.
     explained.extend(served(writes, run, window).map(|(one, at)| {
         let is_late = run.patience() > Span(0) && at - one.operation.called > run.patience();
         (if is_late { Time(at.0 - 1) } else { one.operation.called }, at)
@@ -380,7 +385,8 @@ fn unexplained(
         let mut attempts = vec![(0, Time(0)); plan.clients.len()];
         failures.iter().any(|(at, write)| {
             let id = usize::from(write.command.request.client.0);
-            // A client at a node may be cut off, and concurrent requests may all wait for one node.
+            // A client located at a node may be cut off with it, and concurrent requests may all be waiting for the
+            // same node.
             let Some(client) = plan.clients.get(id).filter(|client| !client.local && *at >= attempts[id].1)
             else {
                 return false;
@@ -413,8 +419,8 @@ fn unexplained(
     found
 }
 
-/// Returns the long intervals outside the `explained` ones in which no write is acknowledged, each from the time at which a
-/// write is waiting, and with the time at which that was sent.
+/// Finds long intervals outside `explained` in which a write is pending but none is acknowledged. Returns the
+/// pending write's send time and the interval for each.
 fn long_gaps(
     mut explained: Vec<(Time, Time)>,
     writes: &[&Request],

@@ -1,26 +1,28 @@
-//! Finds the moment at which a run is most disturbed, and where writes are still accepted then.
+//! Finds the point at which faults disrupt a run most, and which servers still accept writes at that point.
 
 use super::RunSummary;
 use super::connectivity::Connectivity;
 use crate::model::{NodeSet, Site, Time};
 use crate::sim::{ClientPlan, Cluster};
 
-/// The last moment of a fault, by when the cluster has had the most time to react to it. Of several such moments, it is the
-/// one with a split brain, with clients that are cut off, or else with the most faults in effect.
+/// The cluster's availability at the worst point of a run. The candidates are the last instant of each fault, when
+/// the cluster has had the most time to react. A split brain ranks worst, followed by cut-off clients and then by
+/// the number of active faults.
 pub(crate) struct Peak {
     pub at: Time,
-    /// The servers that reach a node of each shard that could acknowledge a write.
+    /// The servers that can reach, in every shard, a node able to acknowledge a write.
     pub served: NodeSet,
-    /// The leaders of one shard that could all acknowledge a write; empty unless there are several.
+    /// The leaders of one shard that could all acknowledge a write. Empty unless there is more than one.
     pub rivals: NodeSet,
-    /// Whether some servers are served, but requests fail, and every client is located at a node that reaches none of them.
+    /// Whether requests fail although some servers are available, because every client is located at a node that is
+    /// cut off from those servers.
     pub are_clients_cut_off: bool,
-    /// The servers that are served at the last moment of each fault.
+    /// The available servers at the last instant of each fault.
     during_faults: Vec<NodeSet>,
 }
 
 impl Peak {
-    /// Returns `None` if the run has no faults.
+    /// Finds the worst moment of a run, or returns `None` if the run has no faults.
     pub fn of(run: &dyn Cluster, summary: &RunSummary) -> Option<Self> {
         let faults = &summary.impairments;
         let ends = faults.iter().map(|fault| {
@@ -73,7 +75,8 @@ impl Peak {
         peak
     }
 
-    /// The names of the sites that are served during every fault. An arbiter does not count, because it stores no data.
+    /// Returns the names of the sites that stay available during every fault. Arbiters do not count, because they
+    /// store no data.
     pub fn sites(&self, sites: &[Site], arbiters: NodeSet) -> Vec<String> {
         let served = sites.iter().filter(|site| {
             self.during_faults.iter().all(|served| !site.nodes.and(*served).minus(arbiters).is_empty())

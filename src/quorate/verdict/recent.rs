@@ -1,5 +1,5 @@
-//! The summary of the last seconds of a live run. It has no recovery check, and only the facts that the status and the
-//! timeline need.
+//! Summarises the last few seconds of a live run. This summary skips the recovery check and contains only what the
+//! status panel and the timeline need.
 
 use super::{Finding, Impairment, Outage, Request, RequestOutcome, RunSummary, Tenure, Verdict, Window};
 use super::{lost, outages, requests, summary, tenures};
@@ -7,10 +7,10 @@ use crate::check::{Service, shards};
 use crate::model::{Span, Time};
 use crate::sim::Cluster;
 
-/// The least time before the playhead that is summarised. The window moves in steps of this length.
+/// The minimum amount of time before the playhead to summarise. The window advances in steps of this length.
 const LOOKBACK: Span = Span::ms(4_000);
 
-/// The recent summary of one run.
+/// A cached summary of the last few seconds of a live run.
 #[derive(Default)]
 pub(crate) struct Recent {
     pub(crate) window: Window,
@@ -19,7 +19,8 @@ pub(crate) struct Recent {
 }
 
 impl Recent {
-    /// Follows the growth of the run and the playhead. Returns whether the summary is a new one.
+    /// Recomputes the summary if the run has grown or the playhead has moved the window. Returns whether it was
+    /// recomputed.
     pub(crate) fn follow(&mut self, run: &dyn Cluster, playhead: Time) -> bool {
         let from = Time((playhead.0 / LOOKBACK.0).saturating_sub(1) * LOOKBACK.0);
         if (from, run.computed()) == (self.window.from, self.summary.end) {
@@ -60,7 +61,7 @@ impl Recent {
 }
 
 impl RunSummary {
-    /// The requests, leaders and outages from a time on, as they were known at `now`.
+    /// Returns a summary of the requests, leaders and outages since `from`, as they were known at `now`.
     pub(crate) fn between(&self, from: Time, now: Time) -> Self {
         let mut verdict = self.verdict.clone();
         verdict.findings.retain(|finding| finding.at().is_some_and(|at| at <= now));
@@ -84,7 +85,7 @@ impl RunSummary {
             end_event: outage.end_event.filter(|_| outage.until <= now),
         };
         let sent = &self.requests[..self.requests.partition_point(|one| one.operation.called <= now)];
-        // The last earlier request may still be waiting.
+        // The last request sent before `from` may still be pending.
         let first = sent.partition_point(|one| one.operation.called < from).saturating_sub(1);
         Self {
             requests: sent[first..].iter().map(request).collect(),

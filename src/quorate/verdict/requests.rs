@@ -5,18 +5,18 @@ use crate::check::guarantees::Staleness;
 use crate::model::{NodeSet, Op, Outcome, Time, TreeOp};
 use crate::sim::{Cluster, Detail, Kind, Operation};
 
-/// How a request has ended. Following a redirect is not a retry.
+/// The final status of a client request. Following a redirect does not count as a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestOutcome {
-    /// It got a reply before any timeout.
+    /// The request received a reply without any timeout.
     Succeeded,
-    /// It got a reply after an attempt had timed out.
+    /// The request received a reply after an earlier attempt timed out.
     SucceededAfterRetry,
-    /// It has no effect: it was refused or aborted, or another value was chosen.
+    /// The request had no effect because it was rejected or aborted, or because another value was chosen.
     Refused,
-    /// The client or the server stopped waiting, so the client does not know whether it has an effect.
+    /// The client or the server stopped waiting, so the client does not know whether the request took effect.
     TimedOut,
-    /// The client still waits when the run ends.
+    /// The client is still waiting when the run ends.
     Open,
 }
 
@@ -26,26 +26,27 @@ pub enum RequestOutcome {
 pub struct Request {
     /// The request, with the times at which it was sent and ended.
     pub operation: Operation,
-    /// How it has ended.
+    /// The final status of the request.
     pub outcome: RequestOutcome,
     /// The time at which an attempt first timed out.
     pub timed_out: Option<Time>,
-    /// Whether it failed to reach a server before that, because the node was down, cut off, or only a controller.
+    /// Whether the request failed to reach a server before its first timeout, because the node was down, cut off,
+    /// or only a controller.
     pub is_undelivered: bool,
-    /// Whether it is a write that was acknowledged and then lost.
+    /// Whether the request is a write that was acknowledged and then lost.
     pub is_lost: bool,
-    /// Whether it is a read that returned an older value than had already been acknowledged.
+    /// Whether the request is a read that missed a previously acknowledged write.
     pub is_stale: bool,
 }
 
 impl Request {
-    /// Whether it can change anything.
+    /// Returns whether the request can modify state.
     #[must_use]
     pub const fn is_write(&self) -> bool {
         !matches!(self.operation.command.op, Op::Read { .. } | Op::ReadAt { .. } | Op::Tree(TreeOp::List(_)))
     }
 
-    /// The time of its reply, if it has succeeded.
+    /// Returns the time of the reply if the request succeeded.
     #[must_use]
     pub fn succeeded(&self) -> Option<Time> {
         let has_succeeded =
@@ -53,20 +54,21 @@ impl Request {
         self.ended().filter(|_| has_succeeded)
     }
 
-    /// The time at which it has ended; `None` if it is still open.
+    /// Returns the time at which the request ended, or `None` if it is still pending.
     #[must_use]
     pub fn ended(&self) -> Option<Time> {
         self.operation.returned.map(|(at, ..)| at)
     }
 
-    /// Whether it was refused, or an attempt has timed out.
+    /// Returns whether the request was rejected or any attempt timed out.
     #[must_use]
     pub fn is_disturbed(&self) -> bool {
         self.outcome == RequestOutcome::Refused || self.timed_out.is_some()
     }
 }
 
-/// Returns the requests in a window of a run. `lost` has the indices of the lost writes in the history.
+/// Returns the outcome of each client request in a time window of a run. `lost` contains the history indices of the
+/// lost writes.
 pub(super) fn find(run: &dyn Cluster, window: &Window, lost: &[u32]) -> Vec<Request> {
     let (history, first) = (run.history(), window.first_request(run));
     let (operations, own) =

@@ -10,11 +10,11 @@ use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time
 use crate::sim::{Cluster, Detail, FaultType, Kind};
 use std::sync::Arc;
 
-/// What happened in a run.
+/// The analysis of a run, including its verdict, requests, outages and leaders.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct RunSummary {
-    /// Violations, losses, and what was not checked.
+    /// The violations, lost writes and skipped checks.
     pub verdict: Verdict,
     /// The evidence for the first violation.
     pub witness: Option<Witness>,
@@ -24,25 +24,28 @@ pub struct RunSummary {
     pub shards: Vec<NodeSet>,
     /// Whether the cluster is serving or stuck at the end.
     pub service: Service,
-    /// If an outage lasts to the end, the further time within which a write succeeds again.
+    /// If an outage lasts until the end of the run, the additional time until a write succeeds again.
     pub recovery_time: Option<Span>,
-    /// The servers that can continue at the end, and those that a fault which is still in effect excludes, if there are both.
+    /// The servers that are available at the end of the run, and those excluded by a fault that is still active.
+    /// `None` unless both sets are non-empty.
     pub survivors: Option<[NodeSet; 2]>,
     /// All requests, in the order of the history.
     pub requests: Vec<Request>,
-    /// Whether the protocol shows where it stores writes, so that a lost write is noticed.
+    /// Whether lost writes can be detected, which requires the protocol to expose where it stores writes.
     pub detects_loss: bool,
-    /// The outages of all shards, by their start.
+    /// The outages of all shards, sorted by start time.
     pub outages: Vec<Outage>,
-    /// The periods in which a node leads its shard, by their start.
+    /// The periods in which a node leads its shard, sorted by start time.
     pub leaders: Vec<Tenure>,
-    /// The periods in which a node holds a lock whose lease has not expired on its own clock, by their start.
+    /// The periods in which a node holds a lock whose lease has not expired on its own clock, sorted by start time.
     pub lock_holders: Vec<Tenure>,
-    /// The periods in which a participant is in doubt until it reaches a coordinator again, by their start.
+    /// The periods in which a participant is in doubt until it reaches a coordinator again, sorted by start time.
     pub in_doubt: Vec<Tenure>,
-    /// What the protocol has decided, and when; `None` if it keeps a log or a register, or has decided nothing.
+    /// The protocol's result and the time at which it was reached. `None` for log and register protocols, or if
+    /// nothing was decided.
     pub result: Option<(RunResult, Time)>,
-    /// The protocol's own points, such as a conflict of two writes, each with the time at which it is reached.
+    /// The protocol-specific situations whose occurrence is tracked, such as a conflict between two writes, each
+    /// with the time at which it occurred, if it did.
     pub points: Vec<(&'static PropertyWord, Option<Time>)>,
     /// The quorum rules with which the run starts.
     pub configuration: Configuration,
@@ -52,7 +55,7 @@ pub struct RunSummary {
 
 impl Eq for RunSummary {}
 
-/// The result of a protocol that decides one thing.
+/// The result of a protocol that does not maintain a log or a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunResult {
     /// The value that is chosen first.
@@ -65,9 +68,9 @@ pub enum RunResult {
     CommittedAndAborted,
     /// Some transactions are decided, but one that has timed out still has no reply at the end.
     Unanswered,
-    /// The nodes that hold a lock, one after another.
+    /// The successive holders of a lock.
     Holders(Vec<NodeId>),
-    /// The least and the greatest of the nodes' last numbers, in hundredths.
+    /// The minimum and maximum of the nodes' final values in an averaging protocol, in hundredths.
     Mean(i64, i64),
 }
 
@@ -80,26 +83,28 @@ impl Functions for Later {
 static LATER: Late<Later> = Late::empty();
 
 impl RunSummary {
-    /// Returns the summary of a run. That of a finished run is computed only once.
+    /// Returns the summary of a run. The result is cached once the run has finished.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Arc<Self> {
         let whole = || Arc::new(Self::new(run, Service::of(run), lost::find(run)));
         run.memo().map_or_else(whole, |memo| Arc::clone(&*memo.get_or(whole)))
     }
 
-    /// Returns the summary of a finished simulation; `None` for any other run, and in the first download of the page.
+    /// Returns the summary of a finished simulation. Returns `None` for any other run, or if the playground has not
+    /// loaded the summary code yet.
     #[must_use]
     pub fn finished(run: &dyn Cluster) -> Option<Arc<Self>> {
         run.memo().and(LATER.get()).filter(|_| !Service::is_pending(run)).map(|later| later.0(run))
     }
 
-    /// Returns the summary without running any further code of the nodes. The service is untested, and no loss is looked for.
+    /// Summarises a run without executing any more node code, which skips the recovery check and the search for
+    /// lost writes.
     #[must_use]
     pub fn observed(run: &dyn Cluster) -> Self {
         Self::new(run, Service::Untested, None)
     }
 
-    /// Makes [`Self::finished`] work in a page that is split into parts.
+    /// Registers the summary code for [`Self::if_finished`] when its wasm part is loaded.
     pub(crate) fn fill() {
         LATER.fill();
     }
@@ -163,7 +168,7 @@ impl RunSummary {
         self.outages.iter().any(|outage| outage.end_event.is_none())
     }
 
-    /// The time for which any shard has an outage.
+    /// Returns the total time during which at least one shard has an outage.
     #[must_use]
     pub fn downtime(&self) -> Span {
         let add = |(total, counted): (u64, Time), outage: &Outage| {
@@ -173,7 +178,7 @@ impl RunSummary {
         Span(self.outages.iter().fold((0, Time(0)), add).0)
     }
 
-    /// The longest outages, at most `count` of them, by their start.
+    /// Returns up to `count` of the longest outages, sorted by start time.
     #[must_use]
     pub fn longest_outages(&self, count: usize) -> Vec<&Outage> {
         let mut order: Vec<usize> = (0..self.outages.len()).collect();
@@ -184,8 +189,8 @@ impl RunSummary {
     }
 }
 
-/// The servers that can continue at the end of a run, and the others; `None` if there is nothing left to write, or if
-/// slow links or a split brain leave no clear side.
+/// Splits the servers into those that are available at the end of a run and those that are not. Returns `None` if
+/// there is nothing left to write, or if slow links or a split brain make the division ambiguous.
 fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
     let mut lasting = run.faults().iter().filter(|fault| fault.lasts_at(run.computed())).peekable();
     lasting.peek().filter(|_| writes_end(run).is_none())?;
@@ -193,7 +198,7 @@ fn survivors(run: &dyn Cluster, has_leader: bool) -> Option<[NodeSet; 2]> {
     Connectivity::at(run, has_leader, run.computed()).sides(&shards(run)).filter(|_| !is_slow)
 }
 
-/// Adds the findings about the end of a run to those about its properties.
+/// Combines the results of the property checks with the findings about the run's final state.
 fn verdict(run: &dyn Cluster, service: Service, has_loss: bool) -> Verdict {
     let mut verdict = Verdict::of_properties(run);
     let has_missed = verdict.findings.iter().any(|finding| matches!(finding, Finding::Missed(..)));
@@ -237,14 +242,15 @@ fn result(
     }
 }
 
-/// The value that is chosen first, if the protocol decides once.
+/// Returns the first chosen value if the protocol makes a single decision.
 pub(super) fn chosen(run: &dyn Cluster) -> Option<(RunResult, Time)> {
     let at = writes_end(run)?;
     let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;
     Some((RunResult::Chosen(command.op.value()?), at))
 }
 
-/// The time from which all numbers stay within a hundredth of their common end; the end of the run if they have none.
+/// Returns the time after which all nodes' values stay within a hundredth of their common final value, or the end
+/// of the run if they do not converge.
 fn converged(run: &dyn Cluster, least: i64, most: i64) -> Time {
     let (mut is_near, mut since) = (vec![false; run.rule().nodes()], run.computed());
     for (_, record) in run.trace().of_kind(Kind::Level).filter(|_| most - least <= 1) {

@@ -4,24 +4,24 @@ use super::{Outage, Window};
 use crate::model::{NodeId, OutageCause, RoleWord, Time};
 use crate::sim::{Cluster, Detail, Kind};
 
-/// A period in which a node leads or holds a lock. Its ends are times with their events.
+/// A period during which a node is a leader, holds a lock or is in doubt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tenure {
-    /// The node.
+    /// The node that has the role.
     pub node: NodeId,
-    /// Its packed term or ballot, or the token of its lock.
+    /// The node's packed term or ballot, or its lock token.
     pub epoch: u32,
-    /// The start.
+    /// The time and event number at which the period starts.
     pub from: (Time, u32),
-    /// The end; `None` if the period lasts to the end of the run.
+    /// The time and event number at which the period ends, or `None` if it lasts until the end of the run.
     pub until: Option<(Time, u32)>,
 }
 
-/// A moment from which a node has a role in some epoch, or no longer has it.
+/// The time and event at which a node takes a role in an epoch (`Some`) or loses it (`None`).
 type Change = ((Time, u32), NodeId, Option<u32>);
 
-/// The periods in which a node has a role without which its protocol makes no progress.
+/// Returns the periods in which a node has a leader role that its protocol needs to make progress.
 pub(super) fn leaders(run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     if !run.spec().roles.iter().any(RoleWord::is_office) {
         return Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn leaders(run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     in_role(run, window, &|role, leads| leads && role.is_office())
 }
 
-/// The periods in which a participant is still in doubt when an outage ends that keeps it from its coordinator.
+/// Returns the in-doubt periods that last until the end of an outage separating the participant from its coordinator.
 pub(super) fn in_doubt(run: &dyn Cluster, window: &Window, outages: &[Outage]) -> Vec<Tenure> {
     if outages.is_empty() || window.paths(run).all(|change| change.path.coordinator.is_none()) {
         return Vec::new();
@@ -45,7 +45,8 @@ pub(super) fn in_doubt(run: &dyn Cluster, window: &Window, outages: &[Outage]) -
     all.filter(|own| periods.iter().any(|period| blocks(own, *period))).collect()
 }
 
-/// The periods in which a node has a role that passes a test, which also gets whether the node leads.
+/// Returns the periods in which a node's role satisfies `is_wanted`, whose second argument is whether the node is a
+/// leader.
 fn in_role(run: &dyn Cluster, window: &Window, is_wanted: &dyn Fn(&RoleWord, bool) -> bool) -> Vec<Tenure> {
     let (trace, roles) = (run.trace(), run.spec().roles);
     let changes = window.records(run, &[Kind::Role], usize::MAX).into_iter().filter_map(|index| {
@@ -74,7 +75,7 @@ pub(super) fn lock_holders(run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     tenures(changes, run, window)
 }
 
-/// Joins changes into periods. A crash ends a period, and another epoch begins a new one.
+/// Converts role transitions into periods. A crash ends a period, and a new epoch starts a new period.
 fn tenures(mut changes: Vec<Change>, run: &dyn Cluster, window: &Window) -> Vec<Tenure> {
     let (trace, mut tenures) = (run.trace(), Vec::<Tenure>::new());
     if changes.iter().all(|(.., epoch)| epoch.is_none()) {

@@ -1,28 +1,30 @@
-//! The recent part of a run, so that summarising a live run costs the same however long it has been playing.
+//! A sliding window over a run, which makes the cost of summarising a live run independent of its length.
 
 use crate::model::Time;
 use crate::sim::{Cluster, Detail, Kind, PathChange};
 
-/// The requests from before a window that still belong to it, because they may be waiting for a reply.
+/// The number of requests sent before the window that are still included, because they may be waiting for a reply.
 const EARLIER_REQUESTS: usize = 8;
 
-/// The part of a run from some time on, with the earlier records and write paths that make up the state at that time. The
-/// default is the whole run.
+/// The part of a run after a start time, plus the earlier records and write paths needed to reconstruct the state
+/// at that time. The default window is the whole run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Window {
     pub(crate) from: Time,
-    /// Whether any node has led before it.
+    /// Whether any node was a leader before the window.
     pub(crate) has_led: bool,
     first_record: usize,
     first_path: usize,
-    /// The indices of all earlier faults, and of each node's last role and crash.
+    /// The trace indices of the records from before the window that are still needed: all faults, and each node's
+    /// last role change and last crash.
     records: Vec<usize>,
-    /// The index of each node's last write path.
+    /// For each node, the last change before the window to what it needs to acknowledge a write, as an index into
+    /// the run's `write_paths`.
     paths: Vec<usize>,
 }
 
 impl Window {
-    /// Moves the start. Moving it forward only reads the records in between.
+    /// Moves the start of the window. Moving it forward only reads the records in between.
     pub(crate) fn move_to(&mut self, run: &dyn Cluster, from: Time) {
         if from < self.from {
             *self = Self::default();
@@ -47,7 +49,7 @@ impl Window {
         (self.from, self.first_record, self.first_path) = (from, first_record, first_path);
     }
 
-    /// The indices of its records of some kinds, up to an index.
+    /// Returns the trace indices of the window's records of the given kinds, up to the index `end`.
     pub(super) fn records(&self, run: &dyn Cluster, kinds: &[Kind], end: usize) -> Vec<usize> {
         let earlier =
             self.records.iter().copied().filter(|index| kinds.contains(&run.trace().records()[*index].kind));
@@ -59,7 +61,7 @@ impl Window {
         self.paths.iter().map(|index| &all[*index]).chain(&all[self.first_path..])
     }
 
-    /// The index of its first request in the history.
+    /// Returns the history index of the window's first request.
     pub(super) fn first_request(&self, run: &dyn Cluster) -> usize {
         run.history()
             .operations()

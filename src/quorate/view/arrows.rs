@@ -1,40 +1,41 @@
-//! The messages drawn as arrows between lanes. Heartbeats are drawn only where they stand well apart; if there is
-//! no room for the others, a skyline below each lane shows how many messages its node sends.
+//! Selects the messages to draw as arrows between timeline lanes. Heartbeats are drawn only if they are far enough
+//! apart. If there is no room for the other messages either, a histogram below each lane shows how many its node
+//! sends.
 
 use super::{Ink, Lanes, ink};
 use crate::model::{NodeId, Span, Spec, Time};
 use crate::sim::{Kind, Record};
 
-/// The most arrows that are drawn.
+/// The maximum number of arrows to draw.
 pub const ARROWS_MAX: usize = 2_400;
-/// The most records that are looked at for one picture. A window with more is too long for arrows anyway.
+/// The maximum number of records to scan for one drawing. A window with more records is too long for arrows anyway.
 const LOOKED_AT_MAX: usize = 160_000;
-/// The least width for each heartbeat and each reply to one, in pixels. Denser ones hide the messages that matter.
+/// The minimum width per heartbeat or heartbeat reply, in pixels. Denser heartbeats would hide the important messages.
 const HEARTBEAT_WIDTH: f64 = 12.0;
-/// The longest time by which an arrow may end after the window.
+/// How far past the visible window to search for the ends of arrows.
 const BEHIND: Span = Span::ms(400);
 
-/// A message between two lanes.
+/// A message drawn as an arrow between two timeline lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrow {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The time when it was sent.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// The time when it arrived or was lost.
+    /// The time at which the message arrived or was lost.
     pub ended: Time,
-    /// Whether it was lost.
+    /// Whether the message was lost.
     pub lost: bool,
-    /// Its word, as an index in [`Spec::messages`].
+    /// The message type, as an index into [`Spec::messages`].
     pub code: u8,
-    /// Its colour.
+    /// The colour of the arrow.
     pub ink: Ink,
 }
 
-/// Fills `out` with the messages in the visible window of a trace. If there are too many, heartbeats are left
-/// out; if there are still too many, all.
+/// Fills `out` with the messages in the visible window of a trace. Heartbeats are omitted if there are too many
+/// messages. If there are still too many, `out` is left empty.
 pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arrow>) {
     out.clear();
     let first = records.partition_point(|record| record.at() < lanes.begin());
@@ -82,8 +83,8 @@ pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arro
             ink: ink(spec, &message),
         });
     }
-    // The width limits the number: several arrows per pixel would be a grey blot. With many lanes the limit
-    // is lower, as each arrow crosses many of them.
+    // Limit the count by the width, because several arrows per pixel are unreadable. The limit is lower with many
+    // lanes, because each arrow crosses more of them.
     let room = ARROWS_MAX.min((lanes.span() * 1.6 * (12.0 / lanes.nodes.max(1) as f64).min(1.0)) as usize);
     let heartbeats = out.iter().filter(|arrow| arrow.ink == Ink::Grey).count();
     if out.len() > room || heartbeats as f64 * HEARTBEAT_WIDTH > lanes.span() {
@@ -94,24 +95,24 @@ pub fn arrows(records: &[Record], spec: &Spec, lanes: &Lanes, out: &mut Vec<Arro
     }
 }
 
-/// The traffic from a node in a short part of the window.
+/// One bucket in the histogram of the messages that a node sends.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Traffic {
     /// The sender.
     pub node: NodeId,
-    /// The middle of the part, in pixels.
+    /// The centre of the bucket, in pixels.
     pub x: f64,
-    /// The number of messages, as a share of the greatest number of any node in any part.
+    /// The number of messages, as a fraction of the largest bucket of any node.
     pub share: f64,
 }
 
-/// The width of a part, in pixels.
+/// The width of a traffic histogram bucket, in pixels.
 pub const PART: f64 = 4.0;
 
-/// The most records that are looked at for a part; the others are taken to be like them.
+/// The maximum number of records sampled per bucket. The count is extrapolated from this sample.
 const PART_RECORDS: usize = 200;
 
-/// The traffic from each node in each part of the visible window.
+/// Returns a histogram of the messages that each node sends in the visible window.
 #[must_use]
 pub fn traffic(records: &[Record], lanes: &Lanes) -> Vec<Traffic> {
     let parts = (lanes.span() / PART).ceil().max(1.0) as usize;
@@ -123,7 +124,7 @@ pub fn traffic(records: &[Record], lanes: &Lanes) -> Vec<Traffic> {
     let mut from = begin(0);
     for part in 0..parts {
         let until = begin(part + 1).max(from);
-        // Neighbours, and not one of every few: messages come in rounds.
+        // Sample consecutive records instead of every nth, because messages come in periodic rounds.
         let seen = &records[from..until.min(from + PART_RECORDS)];
         let each = (until - from) as f64 / seen.len().max(1) as f64;
         for record in seen.iter().filter(|record| record.kind == Kind::Send && record.node != record.peer) {

@@ -1,4 +1,4 @@
-//! The verdict on a run in brief, as seen from one of its moments.
+//! The verdict badge, which summarises a run's verdict relative to the playhead.
 
 use super::Face;
 use crate::model::{PropertyKind, Standing};
@@ -6,24 +6,24 @@ use crate::sim::{Cluster, Frame};
 use crate::verdict::{Finding, Outcome, Verdict};
 use std::cmp::Reverse;
 
-/// What the badge shows. Its outcome is that of the whole run at every moment; the moment only decides whether a failure
-/// has happened or lies ahead.
+/// The contents of the verdict badge. The outcome always applies to the whole run. The playhead only determines
+/// whether a failure is shown as past or upcoming.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Badge {
-    /// Its appearance; never [`Face::Open`].
+    /// The badge's style. Never [`StatusStyle::Open`].
     pub face: Face,
-    /// The finding that it names; `None` if the run is fine.
+    /// The finding to display, or `None` if no problem was found.
     pub finding: Option<Finding>,
-    /// The number of further findings with the same appearance.
+    /// The number of further problems in the run that have the same status as the displayed finding.
     pub others: usize,
-    /// Whether a write is lost, besides the broken property that it names.
+    /// Whether a write was lost in addition to the displayed violation.
     pub also_loses: bool,
-    /// The number of properties that must always hold, and are checked.
+    /// The number of safety properties that were checked.
     pub properties: usize,
-    /// The number of those that are not checked.
+    /// The number of checks that were skipped.
     pub unchecked: usize,
-    /// The number of nodes that are left behind.
+    /// The number of lagging nodes.
     pub behind: usize,
 }
 
@@ -31,7 +31,7 @@ impl Badge {
     /// The badge for the `verdict` on `run`, at the moment of `frame`.
     #[must_use]
     pub fn of(verdict: &Verdict, run: &dyn Cluster, frame: &Frame) -> Self {
-        // A broken property comes before the loss of a write, as it has a moment and a witness.
+        // Prefer a violation to a lost write, because a violation has a time and a witness.
         let (also_loses, findings) = match verdict.findings.as_slice() {
             [Finding::LostWrite, rest @ ..] if matches!(rest, [Finding::Broken(..), ..]) => (true, rest),
             all => (false, all),
@@ -56,7 +56,7 @@ impl Badge {
         }
     }
 
-    /// The appearance of a finding in `run` at the moment of `frame`.
+    /// Returns the style of a finding in `run` at the time of `frame`.
     #[must_use]
     pub fn face_of(finding: Finding, run: &dyn Cluster, frame: &Frame) -> Face {
         let has_happened = match finding {
@@ -74,7 +74,7 @@ impl Badge {
         if has_happened { Face::Bad } else { Face::Later }
     }
 
-    /// The outcome that it states.
+    /// Returns the outcome that the badge displays.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         if self.also_loses { Outcome::Lost } else { self.finding.map_or(Outcome::Fine, Finding::outcome) }

@@ -1,4 +1,4 @@
-//! Says in a sentence what is happening, for the line above the picture and for screen readers.
+//! Describes the current state of a run in one sentence, for the caption above the diagram and for screen readers.
 
 use super::{TallyRing, names};
 use crate::model::{Arg, Lang, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
@@ -6,50 +6,50 @@ use crate::quorum::Rule;
 use crate::sim::{Cluster, Detail, FaultSpec, FaultType, Frame, Kind, Record, Shutdown, Trace};
 use crate::verdict::RunSummary;
 
-/// The kind of a sentence, which decides how it is shown.
+/// The kind of a caption, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Mood {
-    /// Reports what happened.
+    /// An ordinary caption that describes an event.
     #[default]
     Telling,
     /// A node is gathering a quorum.
     Gathering,
-    /// A property is broken.
+    /// A property is violated.
     Broken,
 }
 
-/// The sentence above the picture, with additions.
+/// The sentence above the diagram, with its secondary text and optional alert.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Caption {
     /// The sentence.
     pub text: String,
-    /// Smaller text below: the section of the paper, or who has answered.
+    /// Secondary text below the sentence, such as a section of the paper or the nodes that have replied.
     pub small: String,
-    /// A broken property, if the sentence does not mention it.
+    /// An alert about a violated property, if the sentence does not mention it.
     pub alert: Option<String>,
-    /// The kind of the sentence.
+    /// Whether the caption describes an ordinary event, an incomplete quorum or a violation. This determines its style.
     pub mood: Mood,
 }
 
-/// The way in which the run is being watched.
+/// The playback mode, which determines how detailed the captions are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// It is playing: short-lived events are not mentioned.
+    /// The run is playing, so short-lived events are not mentioned.
     Watching,
-    /// It is paused and followed step by step: the event on show is described.
+    /// The user is stepping through a paused run, so the current event is described.
     Stepping,
 }
 
-/// The most records that are searched backwards for something to tell.
+/// The maximum number of earlier records to search for a notable event.
 const RECORDS_BACK_MAX: usize = 6_000;
 
-/// The caption for a moment, to which `run` must have been moved. Empty if nothing has happened yet.
+/// Returns the caption for `frame`, which is empty if nothing has happened yet. `run` must be positioned at that frame.
 #[must_use]
 pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Caption {
     let (trace, spec, rule) = (run.trace(), run.spec(), run.rule());
     let broken = run.violations().iter().rfind(|violation| violation.event <= frame.event);
     let notable = last_notable(trace, spec, frame);
-    // A violation is told until something notable follows it.
+    // Keep describing a violation until a notable event follows it.
     if let Some(violation) = broken
         && notable.is_none_or(|(_, event)| event <= violation.event)
     {
@@ -89,12 +89,12 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
     caption
 }
 
-/// A property's statement. Alone it would read as a fact of the run.
+/// Labels a property's statement as a requirement, so that it is not mistaken for a fact about the run.
 fn promised(property: &crate::model::PropertyWord, lang: Lang) -> String {
     said!(lang, "Requirement: {statement}", statement = property.statement)
 }
 
-/// The witness of a violation, as a caption.
+/// Returns a caption that describes the evidence for a violation.
 #[must_use]
 pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
     Caption {
@@ -105,7 +105,7 @@ pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
     }
 }
 
-/// A caption that says what was missing when a property did not come true in time.
+/// Returns a caption that explains why a liveness property missed its deadline.
 #[must_use]
 pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     if let Some((behind, others)) = cut_off(stuck) {
@@ -124,7 +124,7 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     }
 }
 
-/// The same, but without an alarm if the cluster works, and is only late or leaves nodes behind.
+/// Like `stuck_caption`, but omits the alert if the cluster is working and is merely slow or has lagging nodes.
 pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Caption {
     let mut caption = of_stuck(missed, lang);
     if let Some((client, node)) = crate::check::stranded_client(run, missed) {
@@ -154,8 +154,8 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     Caption { text: caption.text, small, ..Caption::default() }
 }
 
-/// The nodes that lack a decision, and those that they are cut off from, if that is the cause while a quorum is in
-/// touch. Nothing has failed then.
+/// If a deadline was missed only because some nodes are cut off from a working quorum, returns those nodes and the
+/// nodes that they cannot reach. This case is not a failure.
 fn cut_off(stuck: &Stuck) -> Option<(NodeSet, NodeSet)> {
     let (witness, behind) = (&stuck.witness, stuck.witness.lagging());
     let Some(Arg::Nodes(others)) = witness.arg("out") else { return None };
@@ -172,8 +172,8 @@ fn alert(violation: &Violation, lang: Lang) -> String {
     said!(lang, "“{name}” was violated at {at} ms", name, at = format_args!("{at:.0}"))
 }
 
-/// The most important quorum that is still being gathered: an election comes before a quorum that a leader
-/// gathers all the time, then the latest epoch counts.
+/// Returns the most important incomplete quorum. Elections take priority over a leader's routine quorums, and later
+/// epochs over earlier epochs.
 fn gathering(frame: &Frame, spec: &Spec, rule: &Rule) -> Option<TallyRing> {
     let rank = |role: u8| spec.roles.get(usize::from(role)).map_or(0, |word| word.rank);
     let open = frame.nodes.iter().zip(TallyRing::each(frame, rule, spec)).filter_map(|(node, ring)| {
@@ -259,7 +259,7 @@ fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
     )
 }
 
-/// Whether a record can be told to people as a sentence.
+/// Returns whether a record is of a kind that captions describe.
 #[must_use]
 pub fn speaks(record: &Record) -> bool {
     match record.kind {
@@ -281,7 +281,7 @@ pub fn speaks(record: &Record) -> bool {
     }
 }
 
-/// Whether [`of_record`] has a sentence for a record.
+/// Returns whether [`record_caption`] produces any text for a record.
 pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
     let Detail::Fault { which, .. } = record.detail() else { return speaks(record) };
     run.faults().get(which).is_some_and(|fault| {
@@ -294,7 +294,7 @@ pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
     })
 }
 
-/// The last notable record up to the moment on show, and its event.
+/// Returns the last notable record at or before `frame`, and its event number.
 fn last_notable<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<(&'a Record, u32)> {
     let records = trace.records();
     let mut place = trace.after(frame.at);
@@ -312,8 +312,8 @@ fn last_notable<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<(&'a
     None
 }
 
-/// The record that describes the event on show. If a node only counted its own vote in it, the same node's preceding
-/// step, at the same time, is described instead.
+/// Returns the record that best describes the current event. If a node only counted its own vote in that event,
+/// returns the node's previous step at the same time instead.
 fn told_here<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<&'a Record> {
     let last = most_notable(trace.event(frame.event), trace, spec)?;
     let counts_itself = |record: &Record| {
@@ -338,7 +338,7 @@ fn most_notable<'a>(event: &'a [Record], trace: &Trace, spec: &Spec) -> Option<&
     graded.filter(|(notice, _)| *notice > Notice::Routine).max_by_key(|(notice, _)| *notice).map(|(_, r)| r)
 }
 
-/// A record as a sentence; empty if it has nothing to say.
+/// Returns the caption for a trace record, which is empty if the record has no description.
 #[must_use]
 pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
     let (spec, me) = (run.spec(), record.node);
@@ -450,7 +450,8 @@ fn goes_down_by(shutdown: Shutdown, record: &Record, run: &dyn Cluster) -> bool 
     starting.any(|fault| fault.kind.node() == Some(record.node) && fault.kind.shutdown() == Some(shutdown))
 }
 
-/// Says that a fault begins or ends. Empty for crashes and pauses, as the node's own records report those.
+/// Describes the start or end of a fault. Returns an empty string for crashes and pauses, which the node's own
+/// records report.
 fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultType::Crash { .. } | FaultType::Pause { .. } => String::new(),
@@ -508,7 +509,7 @@ fn weather(kind: &FaultType, opens: bool, nodes: usize, lang: Lang) -> String {
     }
 }
 
-/// Says that the clocks of some nodes jump, and the effect on leases and timers.
+/// Describes a clock jump and its effect on leases and timers.
 fn jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
     let (who, by) = (names::nodes(nodes.iter(), lang), by_ms.unsigned_abs());
     match (opens, by_ms < 0) {

@@ -1,4 +1,4 @@
-//! The status of each property at a moment: holding, broken, or broken later in the run.
+//! The status of each property at the playhead, such as holding, violated, or violated later in the run.
 
 use crate::model::{Fate, PropertyKind, Standing, Text, Time, Witness};
 use crate::sim::{Cluster, Frame};
@@ -6,45 +6,44 @@ use crate::sim::{Cluster, Frame};
 /// The status of a property at a moment of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Check {
-    /// It holds now and in the whole run, as far as that is computed.
+    /// The property holds throughout the computed part of the run.
     Holds,
-    /// It holds now and breaks at this later time.
+    /// The property holds now but is violated at this later time.
     Breaks(Time),
-    /// It has been broken since this time.
+    /// The property has been violated since this time.
     Broken(Time),
-    /// It could not be decided since this time.
+    /// The check has been inconclusive since this time.
     Undecided(Time),
-    /// It holds now, but cannot be decided for a while from this time on.
+    /// The property holds now, but the check is temporarily inconclusive from this time.
     Partly(Time),
-    /// It came true at this time.
+    /// The property was satisfied at this time.
     Came(Time),
-    /// It will come true at this later time.
+    /// The property will be satisfied at this later time.
     Comes(Time),
-    /// It is not true yet, and the computed part of the run does not tell more. It has to come true by this
-    /// time, if there is a limit.
+    /// The property is not satisfied in the part of the run computed so far. Contains the deadline, if there is one.
     Waits(Option<Time>),
-    /// It will fail to come true by this time, which is its limit.
+    /// The property will miss its deadline at this time.
     WillBeStuck(Time),
-    /// It failed to come true by this time, which was its limit.
+    /// The property missed its deadline at this time.
     Stuck(Time),
-    /// It does not come true, but the run ends before this time, its limit.
+    /// The property is never satisfied, but the run ends before this deadline.
     NotJudged(Time),
-    /// It does not come true in this run, and does not have to.
+    /// The property is never satisfied in this run, and is not required to be.
     Never,
 }
 
-/// The appearance of a status, from best to worst.
+/// The visual style of a property's status. Variants are ordered from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Face {
-    /// As it should be.
+    /// The property holds or has been satisfied.
     Good,
-    /// Nothing can be said yet.
+    /// There is no result yet.
     Open,
-    /// Right now, but wrong later.
+    /// The property has not failed yet, but fails later in the run.
     Later,
-    /// It cannot be decided.
+    /// The check is inconclusive.
     Unknown,
-    /// Wrong at this moment.
+    /// The property has already failed.
     Bad,
 }
 
@@ -86,7 +85,7 @@ impl Check {
         }
     }
 
-    /// The appearance of the status.
+    /// Returns the visual style for this status.
     #[must_use]
     pub const fn face(self) -> Face {
         match self {
@@ -98,7 +97,7 @@ impl Check {
         }
     }
 
-    /// The status in words, with the placeholder `{at}` for its time, if it has one.
+    /// Returns a text template for the status, and the time for its `{at}` placeholder if it has one.
     #[must_use]
     pub const fn text(self, kind: PropertyKind) -> (Text, Option<Time>) {
         match (self, kind) {
@@ -127,14 +126,15 @@ impl Check {
     }
 }
 
-/// The nodes that are left behind, if a property has missed its deadline for no worse a reason.
+/// Returns the lagging nodes if they are the only reason why a property missed its deadline.
 #[must_use]
 pub fn behind(standing: &Standing, run: &dyn Cluster) -> Option<crate::model::NodeSet> {
     let Fate::Stuck(place) = standing.fate else { return None };
     crate::check::left_behind(run, run.stuck().get(place)?)
 }
 
-/// The first event that decides a property, as a time to jump to, with the witness if there is one.
+/// Returns the time at which a property's result is determined, so that the user can jump to it, and the witness if
+/// there is one.
 #[must_use]
 pub fn turning_point<'a>(standing: &Standing, run: &'a dyn Cluster) -> Option<(Time, Option<&'a Witness>)> {
     match standing.fate {

@@ -1,17 +1,18 @@
-//! The sentence of a rule, with the command that a slot holds.
+//! Describes a protocol rule, filling in the command stored in the slot that the rule refers to.
 //!
-//! A rule about a slot only records the value of a write. For any other command, the rules that proposed it lead to the request.
+//! A rule about a slot only records the value of a write. Any other command is recovered by following the proposal
+//! rules back to the client request.
 
 use crate::model::late::{Functions, Late};
 use crate::model::{ClientId, Fact, Lang, Op, RequestId, RuleWord};
 use crate::sim::{Cluster, Kind, Record, Sieve};
 
-/// The most ballots through which a command is followed back.
+/// The maximum number of ballots to follow when tracing a command back to its request.
 const BALLOTS_MAX: usize = 64;
 
 type Commands = Vec<(&'static str, Op)>;
 
-/// Raft has no slots, so the page's first download does without the search.
+/// The lazily loaded command lookup. Raft has no slots, so the playground's initial download omits it.
 struct Later(fn(&Record, &dyn Cluster) -> Commands);
 
 impl Functions for Later {
@@ -28,7 +29,7 @@ fn get(word: &RuleWord, rule: Fact, name: &str) -> Option<u32> {
     word.args.iter().zip(rule.args).find(|((own, _), _)| *own == name).map(|(_, value)| value)
 }
 
-/// The sentence of the rule in a record.
+/// Describes the rule in a record, or returns `None` if the record is not a rule.
 pub(crate) fn rule_sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
     let rule = record.rule()?;
     let word = run.spec().rules.get(usize::from(rule.code))?;
@@ -36,7 +37,8 @@ pub(crate) fn rule_sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> O
     Some(word.sentence_about(record.node, &rule, &commands, lang))
 }
 
-/// The commands for those facts of a rule that have no value, by the names of these facts.
+/// Returns the client commands that a protocol rule's `value` and `before` arguments refer to, keyed by argument
+/// name, if the trace record does not contain them.
 fn commands(record: &Record, run: &dyn Cluster) -> Commands {
     let lacks = |name: &str| fact(record, name, run) == Some(u32::MAX);
     let now = lacks("value").then(|| Some(("value", command(record, run)?)));
@@ -48,13 +50,13 @@ fn fact(record: &Record, name: &str, run: &dyn Cluster) -> Option<u32> {
     get(run.spec().rules.get(usize::from(record.rule()?.code))?, record.rule()?, name)
 }
 
-/// The command in the slot that the rule in a record is about.
+/// Returns the command in the slot that the record's rule refers to.
 fn command(record: &Record, run: &dyn Cluster) -> Option<Op> {
     let slot = fact(record, "slot", run)?;
     fact(record, "ballot", run).map_or_else(|| decided(run, slot), |ballot| proposed(run, slot, ballot))
 }
 
-/// The last rule by which a node has put a value of another ballot into the slot of a record.
+/// Returns the last rule record in which the same node stored a value from a different ballot in the same slot.
 fn replaced<'a>(record: &Record, run: &'a dyn Cluster) -> Option<&'a Record> {
     let (trace, rules) = (run.trace(), Sieve::of(&[Kind::Because]).at(record.node));
     let is_it = &mut |_, other: &Record| {
@@ -69,8 +71,8 @@ fn decided(run: &dyn Cluster, slot: u32) -> Option<Op> {
     decisions.find(|(index, _)| index.0 == slot).map(|(_, command)| command.op)
 }
 
-/// The command that is proposed for a slot in a ballot. The first rule with both is the proposal: of a client's request, of
-/// what an earlier ballot has proposed, or else of a no-op.
+/// Returns the command proposed for a slot in a ballot. The first rule that mentions both is the proposal. It
+/// proposes a client request, the command from an earlier ballot, or a no-op.
 fn proposed(run: &dyn Cluster, slot: u32, mut ballot: u32) -> Option<Op> {
     let (trace, fact) = (run.trace(), |record: &Record, name: &str| fact(record, name, run));
     for _ in 0..BALLOTS_MAX {

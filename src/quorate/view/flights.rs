@@ -1,17 +1,17 @@
-//! The colour and the path of a message, the same in every protocol.
+//! Protocol-independent colours and paths for in-flight messages.
 
 use super::hue;
 use crate::model::{ArgKind, Fact, Lang, Outcome, Spec, Time, Tone, Value, said};
 use crate::sim::Flight;
 
-/// A colour of the picture.
+/// The colour of a message in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
-    /// The colour of an epoch, from 1 to [`super::HUES`]; 0 before the first.
+    /// The colour of an epoch, from 1 to [`super::HUES`], or 0 before the first epoch.
     Hue(u8),
     /// Routine messages such as heartbeats.
     Grey,
-    /// Refusals.
+    /// Rejections.
     Red,
 }
 
@@ -36,7 +36,7 @@ impl Ink {
     }
 }
 
-/// The colour of a message: that of its epoch, grey for a heartbeat, red for a refusal.
+/// Returns the colour of a message: grey for a heartbeat, red for a rejection, and otherwise the colour of its epoch.
 #[must_use]
 pub fn ink(spec: &Spec, brief: &Fact) -> Ink {
     match spec.messages.get(usize::from(brief.code)).map(|word| word.tone) {
@@ -46,7 +46,7 @@ pub fn ink(spec: &Spec, brief: &Fact) -> Ink {
     }
 }
 
-/// The hue of a message: that of its epoch, or where liars are tolerated, that of its value.
+/// Returns the hue of a message, which depends on its value in Byzantine protocols and on its epoch otherwise.
 pub(crate) fn message_hue(spec: &Spec, brief: &Fact) -> u8 {
     let facts = spec.messages.get(usize::from(brief.code)).map_or(&[][..], |word| word.args);
     let value =
@@ -58,16 +58,16 @@ pub(crate) fn message_hue(spec: &Spec, brief: &Fact) -> u8 {
 /// The path of a message: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Curve {
-    /// Start.
+    /// The start point.
     pub start: (f64, f64),
-    /// Control point.
+    /// The control point.
     pub control: (f64, f64),
-    /// End.
+    /// The end point.
     pub end: (f64, f64),
 }
 
 impl Curve {
-    /// The point at a share of the path, from 0 to 1.
+    /// Returns the point at the curve parameter `u`, which ranges from 0 to 1.
     #[must_use]
     pub fn at(&self, u: f64) -> (f64, f64) {
         let v = 1.0 - u;
@@ -75,7 +75,7 @@ impl Curve {
         (mix(self.start.0, self.control.0, self.end.0), mix(self.start.1, self.control.1, self.end.1))
     }
 
-    /// The part of the curve between two shares of it, as a curve.
+    /// Returns the segment of the curve between two parameter values.
     #[must_use]
     pub fn part(&self, from: f64, until: f64) -> Self {
         let lerp = |a: (f64, f64), b: (f64, f64), u: f64| (a.0 + (b.0 - a.0) * u, a.1 + (b.1 - a.1) * u);
@@ -84,10 +84,11 @@ impl Curve {
     }
 }
 
-/// Wall time for the flight of a usual message where nobody has chosen a speed, in seconds.
+/// The wall-clock time that a typical message takes to arrive at the default playback speed, in seconds.
 pub const FLIGHT_S: f64 = 0.9;
 
-/// The share of its path that a message has covered: if motion is reduced, always the same.
+/// Returns the fraction of its path that a message has travelled. With reduced motion, the message stays at a fixed
+/// position.
 #[must_use]
 pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
     match (still, flight.lost.is_some()) {
@@ -97,7 +98,7 @@ pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
     }
 }
 
-/// An outcome in a word or two, as the client sees it.
+/// Returns a short label for the reply that a client receives.
 #[must_use]
 pub fn answer(outcome: Outcome, lang: Lang) -> String {
     match outcome {

@@ -6,10 +6,10 @@ use crate::sim::Cluster;
 use crate::verdict::RunSummary;
 use std::sync::Arc;
 
-/// The most records of a run that is summarised.
+/// The maximum number of trace records in a run that can be summarised.
 const RECORDS_MAX: usize = 200_000;
 
-/// The summary of a run.
+/// A run's summary, for comparison with another run.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Gist(Arc<RunSummary>);
 
@@ -20,14 +20,14 @@ impl Gist {
         (run.trace().records().len() <= RECORDS_MAX).then(|| Self(RunSummary::of(run)))
     }
 
-    /// The most important difference from another run, in a sentence. Losses and violations come first, then whether the
-    /// cluster is stuck, the result, failed requests, outages and leaders.
+    /// Describes the most important difference from `before` in one sentence. Lost writes and violations take
+    /// priority, followed by whether the cluster is stuck, the result, failed requests, outages and leaders.
     #[must_use]
     pub fn since(&self, before: &Self, lang: Lang) -> String {
         self.told(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
     }
 
-    /// The same, with other names for the two runs than *before* and *now*.
+    /// Like `describe_change`, but calls the two runs by `names` instead of *before* and *now*.
     #[must_use]
     pub fn told(&self, before: &Self, names: [&str; 2], lang: Lang) -> String {
         let differences = diff(&before.0, &self.0);

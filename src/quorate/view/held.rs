@@ -1,4 +1,4 @@
-//! The data that the nodes hold apart from their logs: a table with a row for each item and a column for each node.
+//! Builds a table of the data that nodes store outside their logs, with a row for each item and a column for each node.
 
 use crate::model::{Arg, ArgKind, Cell, CellState, Lang, NodeId, Text, shown};
 use crate::sim::Cluster;
@@ -6,24 +6,24 @@ use crate::sim::Cluster;
 /// A version of an item at one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldCell {
-    /// The value.
+    /// The formatted value.
     pub value: String,
-    /// The version, if it has one.
+    /// The formatted version number, if the item is versioned.
     pub version: Option<String>,
-    /// Whether the value is settled.
+    /// Whether the node treats the stored value as final or as provisional.
     pub state: CellState,
 }
 
-/// The part of a row that belongs to one node.
+/// One node's copy of an item in the table of stored data.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Held {
-    /// Every version that the node holds; mostly one.
+    /// Every version that the node stores. There is usually only one.
     pub cells: Vec<HeldCell>,
-    /// Whether the value is settled but differs from that of most other nodes.
+    /// Whether this node's copy is final but differs from the most common final value among the nodes.
     pub differs: bool,
 }
 
-/// An item at every node.
+/// A table row that shows one stored item across all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldRow {
     /// The name of the item.
@@ -32,18 +32,18 @@ pub struct HeldRow {
     pub nodes: Vec<Held>,
 }
 
-/// Items of the same kind.
+/// A group of stored items of the same kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldGroup {
-    /// The name of the kind.
+    /// The heading of the group.
     pub title: Text,
     /// The items, sorted by name.
     pub rows: Vec<HeldRow>,
 }
 
 impl HeldGroup {
-    /// Whether the table is easier to read with a row for each node: with a column for each node it would be
-    /// wider than `letters` characters, and wider than the transposed table.
+    /// Returns whether to display a row for each node instead of a column. This is the case if the normal table
+    /// would be wider than both `width_chars` and the transposed table.
     #[must_use]
     pub fn stands(&self, letters: usize) -> bool {
         // The gap between two columns is two characters wide.
@@ -90,7 +90,8 @@ pub(super) fn brief(cell: &Cell, lang: Lang) -> String {
     out
 }
 
-/// The table at the moment to which `run` was moved. Groups stand in the order in which nodes name them.
+/// Builds the table of stored data at the run's current position. Groups appear in the order in which the nodes
+/// report them.
 #[must_use]
 pub fn held(run: &dyn Cluster, lang: Lang) -> Vec<HeldGroup> {
     let nodes = run.rule().nodes();

@@ -1,54 +1,54 @@
-//! The state of each node over time, and the decisions of slots: the bars and marks of the lanes, read from the
-//! trace once per run.
+//! Extracts each node's states and the slot decisions from the trace, once per run. The timeline lanes draw them as
+//! bars and markers.
 
 use crate::model::{Index, NodeId, Spec, Time};
 use crate::sim::{Cluster, Detail, Kind, Record};
 
-/// The state of a node during a stretch of time.
+/// The state of a node, as shown in its timeline lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doing {
-    /// It has a role in an epoch.
+    /// The node is running, with a role in an epoch.
     Role {
         /// The role, as an index in the protocol's list.
         role: u8,
-        /// The epoch, packed.
+        /// The node's term or ballot, encoded as a `u32`.
         epoch: u32,
-        /// Whether it claims to lead.
+        /// Whether the node considers itself the leader.
         leads: bool,
     },
-    /// It is paused.
+    /// The node is paused.
     Paused,
-    /// It is down.
+    /// The node is down.
     Crashed,
 }
 
-/// A part of a lane in which the node does the same thing.
+/// A segment of a timeline lane during which the node's state does not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// Start.
+    /// The start time.
     pub from: Time,
-    /// End.
+    /// The end time.
     pub until: Time,
     /// The state of the node.
     pub doing: Doing,
 }
 
-/// Something that happened at one node at one time.
+/// A timeline marker for the first decision of a slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The time.
+    /// The time of the decision.
     pub at: Time,
-    /// The node.
+    /// The node that decided the slot.
     pub node: NodeId,
     /// The index of the decided slot.
     pub which: u32,
 }
 
-/// The lanes of a run. They can be extended while the run is still being computed.
+/// The contents of a run's timeline lanes. They can be extended while the run is still being computed.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     lanes: Vec<Vec<Stretch>>,
-    /// For each node, what it continues with after a pause.
+    /// The state to which each node returns after a pause or a restart.
     before: Vec<Doing>,
     decided: Vec<Mark>,
     next_slot: Index,
@@ -63,15 +63,16 @@ const KINDS: [Kind; 6] = [Kind::Role, Kind::Boot, Kind::Resume, Kind::Crash, Kin
 const RESTING: Doing = Doing::Role { role: 0, epoch: 0, leads: false };
 
 impl History {
-    /// Reads the records that were added to the run since the last call. If it is another run, starts again.
+    /// Reads the records added since the last call. Starts from scratch if `run` is a different run.
     pub fn follow(&mut self, run: &dyn Cluster) {
         self.follow_some(run, usize::MAX);
     }
 
-    /// A number of records that can be read within a frame.
+    /// The number of records that can be read within one animation frame.
     pub const SLICE: usize = 300_000;
 
-    /// Like [`follow`](Self::follow), with a limit on the number of records. Returns whether all records are read.
+    /// Reads at most `records_max` new trace records into the lanes, like [`follow`](Self::follow). Returns whether
+    /// all records have been read.
     pub fn follow_some(&mut self, run: &dyn Cluster, most: usize) -> bool {
         let (trace, nodes, computed) = (run.trace(), run.rule().nodes(), run.computed());
         let records = trace.records();
@@ -140,7 +141,7 @@ impl History {
                 return;
             }
             last.until = at;
-            // A state that lasted no time was never visible.
+            // Discard a segment of zero duration.
             if last.from == at {
                 lane.pop();
             }
@@ -163,7 +164,7 @@ impl History {
         self.until
     }
 
-    /// The stretches of a node that overlap a window, in order.
+    /// Returns a node's segments that overlap a time range, in chronological order.
     #[must_use]
     pub fn lane(&self, node: NodeId, from: Time, until: Time) -> &[Stretch] {
         let Some(lane) = self.lanes.get(node.index()) else { return &[] };

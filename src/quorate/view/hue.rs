@@ -1,12 +1,12 @@
-//! The colour of a term, ballot or epoch: the same in the ring, the lanes and the logs.
+//! Assigns each term, ballot or epoch a colour that is shared by the diagram, the timeline lanes and the logs.
 
 use crate::model::{ArgKind, Ballot};
 
 /// The number of colours before they repeat.
 pub const HUES: u8 = 6;
 
-/// The first colour of each node's ballots. Most runs begin with a ballot of S1; this order gives the next
-/// ballot another colour, whichever node starts it.
+/// The colour of each node's first ballot. Most runs begin with a ballot from S1, and this order gives the next
+/// ballot a different colour whichever node starts it.
 const BEGINS: [u32; HUES as usize] = [0, 2, 3, 4, 1, 5];
 
 /// The colour of an epoch, from 1 to [`HUES`]; 0 stands for no colour, before the first epoch. Consecutive

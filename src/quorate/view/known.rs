@@ -1,41 +1,42 @@
-//! Searches step by step for an order that explains the answers to clients.
+//! Incrementally searches for a linearization, which is an order of the operations that is consistent with the
+//! replies to clients.
 
 use crate::check::linear::{Clients, Following, Model, SoFar};
 use crate::model::Time;
 use crate::sim::History;
 
-/// An order of the operations of a run, as far as there is one.
+/// A linearization of a run's operations, up to the first reply that cannot be linearized.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Known {
     /// The operations, by index in the history, in the order in which they take effect.
     pub order: Vec<u32>,
-    /// For each operation, when it takes effect, in µs; `None` if it does not.
+    /// The linearization point of each operation in µs, or `None` if the operation does not take effect.
     pub points: Vec<Option<u64>>,
-    /// A set of operations that no order explains.
+    /// A set of operations that cannot be linearized.
     pub unordered: Vec<u32>,
-    /// The first answer that no order explains: its operation and its time.
+    /// The operation index and time of the first reply that cannot be linearized.
     pub stuck: Option<(u32, Time)>,
 }
 
-/// A search for an order that has not finished.
+/// An incremental search for a linearization.
 pub struct Ordering {
     model: Model,
     following: Following,
-    /// The operations that do not fit, once known. The search then continues for an order of everything
+    /// Holds the non-linearizable operations once they are found. The search then restarts to linearize everything
     /// before them.
     known: Known,
 }
 
 impl Ordering {
-    /// Starts to search for an order of the operations in `history` up to a time; `model` says what kind of
-    /// object they are applied to.
+    /// Starts a search over the operations in `history` up to the time `until`. `model` specifies the kind of
+    /// object that they operate on.
     #[must_use]
     pub fn new(model: Model, history: &History, until: Time) -> Self {
         Self { model, following: Following::new(model, history, until), known: Known::default() }
     }
 
-    /// Continues the search by this many calls and answers. Returns the order when it is found. The history
-    /// must be the same as before.
+    /// Processes up to `events` more calls and replies, and returns the result once the search has finished. Every
+    /// call must pass the same history.
     pub fn advance(&mut self, history: &History, events: usize) -> Option<Known> {
         let is_late = self.following.advance(history, events);
         let clients: &Clients = self.following.clients();
@@ -44,7 +45,7 @@ impl Ordering {
             let stuck = history.operations().get(failure.stuck as usize);
             let until = stuck.and_then(|operation| operation.returned).map_or(Time(0), |(at, ..)| at);
             (self.known.unordered, self.known.stuck) = (failure.unordered, Some((failure.stuck, until)));
-            // An order exists for everything before the answer that does not fit.
+            // Everything before the failing reply is linearizable.
             self.following = Following::new(self.model, history, Time(until.0.saturating_sub(1)));
             return None;
         }

@@ -2,12 +2,12 @@
 
 use crate::model::{NodeId, Time};
 
-/// The geometry of the timeline: a window of the run over some width, in pixels, with a lane for each node.
+/// The geometry of the timeline, which maps a time window to pixels and has a lane for each node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lanes {
     /// The whole width, with both margins.
     pub width: f64,
-    /// Left margin, where the names of the nodes stand.
+    /// The left margin, which contains the node names.
     pub left: f64,
     /// Right margin.
     pub right: f64,
@@ -15,7 +15,7 @@ pub struct Lanes {
     pub first: f64,
     /// Distance between the centres of two lanes.
     pub pitch: f64,
-    /// Height of a bar.
+    /// The height of the bars that show a node's role in its lane, in pixels.
     pub bar: f64,
     /// Start of the window, in µs.
     pub from: f64,
@@ -23,25 +23,25 @@ pub struct Lanes {
     pub until: f64,
     /// The number of lanes.
     pub nodes: usize,
-    /// Scale of the letters, 1 on a desktop screen.
+    /// The text scale, which is 1 on a desktop screen.
     pub scale: f64,
 }
 
-/// The shortest window, in µs.
+/// The shortest time range to which the timeline can be zoomed, in µs.
 const WINDOW_LEAST: f64 = 1_000.0;
 
-/// A mark on the time axis.
+/// A labelled tick on the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
     /// Horizontal position.
     pub x: f64,
-    /// The text at the mark.
+    /// The formatted time.
     pub label: String,
 }
 
 impl Lanes {
-    /// Lanes for `nodes` nodes over this width. They share the given height, but are never so low that they
-    /// could not be told apart.
+    /// Lays out a lane for each of `nodes` nodes. The lanes share `height` equally, subject to a minimum height
+    /// that keeps them readable.
     #[must_use]
     pub fn new(width: f64, height: f64, nodes: usize, window: (f64, f64), scale: f64) -> Self {
         let narrow = width < 560.0;
@@ -71,7 +71,7 @@ impl Lanes {
         self.first + self.pitch * (self.nodes.max(1) as f64 - 1.0) + self.pitch * 0.65
     }
 
-    /// The width of the window, without margins.
+    /// Returns the width of the timeline's drawing area in pixels, excluding the margins.
     #[must_use]
     pub fn span(&self) -> f64 {
         self.width - self.left - self.right
@@ -89,13 +89,13 @@ impl Lanes {
         self.left + (at.0 as f64 - self.from) * self.pixels()
     }
 
-    /// The time at a horizontal position, not before the start of the run.
+    /// Returns the time at a horizontal position, clamped to the start of the run.
     #[must_use]
     pub fn time(&self, x: f64) -> Time {
         Time(((x - self.left) / self.pixels() + self.from).round().max(0.0) as u64)
     }
 
-    /// Start of the window, not before the start of the run.
+    /// Returns the start of the window, clamped to the start of the run.
     #[must_use]
     pub fn begin(&self) -> Time {
         Time(self.from.max(0.0) as u64)
@@ -120,7 +120,7 @@ impl Lanes {
         (place >= 0.0 && place < self.nodes as f64).then(|| NodeId::at(place as usize))
     }
 
-    /// The marks of the time axis, at round intervals that leave room for their labels.
+    /// Returns the ticks of the time axis, at round intervals that leave room for their labels.
     #[must_use]
     pub fn ticks(&self) -> Vec<Tick> {
         let room = if self.width < 560.0 { 64.0 } else { 90.0 * self.scale };
@@ -135,8 +135,8 @@ impl Lanes {
         out
     }
 
-    /// A window of the same length that begins at `from`, moved if necessary to lie within the run of length
-    /// `whole`.
+    /// Returns a window of the same length that starts at `from`, shifted if necessary to fit in a run of length
+    /// `run_length`.
     #[must_use]
     pub fn begun(&self, from: f64, whole: f64) -> (f64, f64) {
         let length = (self.until - self.from).min(whole);
@@ -144,7 +144,8 @@ impl Lanes {
         (from, from + length)
     }
 
-    /// The time that stays in place when a button zooms: the playhead if it is visible, otherwise the middle.
+    /// Returns the time that stays fixed when a zoom button is pressed. This is the playhead if it is visible, and
+    /// otherwise the middle of the window.
     #[must_use]
     pub fn held(&self, playhead: f64) -> f64 {
         if self.shows(playhead) { playhead } else { f64::midpoint(self.from, self.until) }
@@ -156,8 +157,8 @@ impl Lanes {
         (self.from..=self.until).contains(&at)
     }
 
-    /// The window after a pinch: the times touched by two fingers, `one` and `other`, stand at the fingers'
-    /// positions. If the run is too short for both, the first one counts.
+    /// Returns the window after a pinch gesture, keeping the touched times `one` and `other` under the two fingers.
+    /// If the run is too short for that, `one` takes priority.
     #[must_use]
     pub fn pinched(
         &self,
@@ -172,8 +173,7 @@ impl Lanes {
         Self { from: 0.0, until: length, ..*self }.begun(from, whole)
     }
 
-    /// The window after zooming: `factor` times as long, with the time `held` staying in place, and within
-    /// the run.
+    /// Returns the window scaled by `factor` around the time `anchor` and clamped to the run.
     #[must_use]
     pub fn zoomed(&self, factor: f64, held: f64, whole: f64) -> (f64, f64) {
         let length = ((self.until - self.from) * factor).clamp(WINDOW_LEAST.min(whole), whole);

@@ -1,36 +1,37 @@
-//! The nodes' numbers over time: a line for each node over the whole run.
+//! A line chart of each node's numeric value (its *level*) over the whole run, for protocols such as distributed
+//! averaging.
 
 use crate::model::{NodeId, Time};
 use crate::sim::{Detail, Kind, Sieve, Trace};
 use std::ops::Range;
 
-/// The most points of a line; more would not be visible.
+/// The maximum number of points per line. More would not be visible.
 const POINTS_MAX: usize = 400;
-/// The most points of all lines together.
+/// The maximum number of points across all lines.
 const ALL_POINTS_MAX: usize = 8_000;
 
-/// The number of one node over time.
+/// One node's numeric value over time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LevelLine {
     /// The node.
     pub node: NodeId,
-    /// Each change, with its time and the new number in billionths, in order.
+    /// The time and new value (in billionths) of each change, in chronological order.
     pub points: Vec<(Time, i64)>,
 }
 
-/// The numbers of all nodes over time.
+/// A line chart of all nodes' numeric values over time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Levels {
-    /// A line for each node that has a number.
+    /// A line for each node that has a numeric value.
     pub lines: Vec<LevelLine>,
-    /// The smallest number on any line.
+    /// The minimum value on any line.
     pub least: i64,
-    /// The greatest number on any line.
+    /// The maximum value on any line.
     pub most: i64,
 }
 
 impl Levels {
-    /// The lines of a run, as far as it is computed.
+    /// Builds the chart for the computed part of a run.
     #[must_use]
     pub fn of(trace: &Trace, nodes: usize) -> Self {
         let mut levels = Self::new(nodes);
@@ -39,14 +40,15 @@ impl Levels {
         levels
     }
 
-    /// Empty lines. A long run is [read](Self::read) into them in slices, and then they are [finished](Self::finish).
+    /// Creates an empty chart. For a long run, [read](Self::read) the trace in slices and then call
+    /// [`finish`](Self::finish).
     #[must_use]
     pub fn new(nodes: usize) -> Self {
         let lines = NodeId::all(nodes).map(|node| LevelLine { node, points: Vec::new() }).collect();
         Self { lines, least: i64::MAX, most: i64::MIN }
     }
 
-    /// Adds the numbers in the next range of records.
+    /// Adds the values from the next range of trace records.
     pub fn read(&mut self, trace: &Trace, records: Range<usize>) {
         trace.first(records, &Sieve::of(&[Kind::Level]), &mut |_, record| {
             if let Detail::Level { level } = record.detail()
@@ -69,13 +71,13 @@ impl Levels {
         for LevelLine { points, .. } in &mut self.lines {
             let every = points.len().div_ceil(POINTS_MAX.min(ALL_POINTS_MAX / nodes));
             let last = points.len() - 1;
-            // The first and the last point always stay.
+            // Always keep the first and last points.
             *points = (0..=last.div_ceil(every)).map(|nth| points[last.min(nth * every)]).collect();
         }
     }
 
-    /// A line as an SVG path within a box of this size. It is stepped: a number stays the same until it
-    /// changes.
+    /// Returns the SVG path of a line, scaled to `width` and `height`. The path is a step function, because values
+    /// are constant between changes.
     #[must_use]
     pub fn path(&self, line: &LevelLine, end: Time, width: f64, height: f64) -> String {
         let span = (self.most as f64 - self.least as f64).max(1.0);

@@ -1,14 +1,13 @@
-//! The registers as shared memory: for each, a single memory cell that would have given clients the same
-//! answers.
+//! Shows each replicated register as a single shared-memory cell that would have given clients the same replies.
 
 use super::operations::{brief_of, name_of};
 use crate::model::{Key, Lang, Literals, Op, Outcome, RequestId, Time, Value};
 use crate::sim::Operation;
 
-/// The most pending operations that are shown at a cell.
+/// The maximum number of pending operations shown for one cell.
 const AROUND_MAX: usize = 6;
 
-/// A register at a moment, as a memory cell.
+/// The state of a register at one point in time, shown as a memory cell.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemoryCell {
     /// The register.
@@ -17,35 +16,35 @@ pub struct MemoryCell {
     pub value: Option<Value>,
     /// The request that wrote the value, and when it took effect; `None` if nothing was written.
     pub since: Option<(RequestId, Time)>,
-    /// Requests to the register that are not answered at this moment.
+    /// The pending requests for this register.
     pub around: Vec<MemoryOp>,
     /// The number of further pending requests that are not shown.
     pub left_out: usize,
-    /// Whether no memory cell could have given the answers up to this moment.
+    /// Whether the replies so far are not linearizable, so that no single cell could have produced them.
     pub broken: bool,
 }
 
 /// A pending operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MemoryOp {
-    /// Its index in the history.
+    /// The operation's index in the history.
     pub place: u32,
-    /// Short form: `c1 x=b`.
+    /// A short label with the client and its operation, such as `c1 x=b`.
     pub label: String,
-    /// The whole operation in words.
+    /// A full description of the operation.
     pub name: String,
-    /// The time when it took effect, if it already has.
+    /// The time at which the operation took effect, if it already has.
     pub took: Option<Time>,
 }
 
-/// An order of operations that explains the answers.
+/// A borrowed linearization, which is an order of the operations that is consistent with their replies.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Explained<'a> {
     /// The operations, by index in the history, in the order in which they take effect.
     pub order: &'a [u32],
-    /// For each operation, by index, when it takes effect, in µs; `None` if it does not.
+    /// The linearization point of each operation in µs, or `None` if the operation does not take effect.
     pub points: &'a [Option<u64>],
-    /// The first answer that no order explains: its operation and its time.
+    /// The operation index and time of the first reply that cannot be linearized.
     pub stuck: Option<(u32, Time)>,
 }
 
@@ -55,7 +54,7 @@ pub fn memory(operations: &[Operation], known: Explained<'_>, now: Time, lang: L
     memory_with(Literals::NONE, operations, known, now, lang)
 }
 
-/// The same with the keys and values of a real system.
+/// Like `memory_cells`, but displays the original keys and values from a real system.
 #[doc(hidden)]
 #[must_use]
 pub fn memory_with(
@@ -112,7 +111,7 @@ fn of(cells: &mut [MemoryCell], op: Op) -> Option<&mut MemoryCell> {
     cells.get_mut(place)
 }
 
-/// The value that an operation writes to a cell that holds `holds`; `None` if it changes nothing.
+/// Returns the value that an operation writes to a cell containing `current`, or `None` if it changes nothing.
 fn writes(asked: &Operation, holds: Option<Value>) -> Option<Value> {
     if let Op::Write { value, .. } = asked.command.op {
         Some(value)

@@ -1,5 +1,5 @@
-//! Computes pictures: pure functions from a moment or a run to shapes with class names, the same for every
-//! protocol. A renderer (SVG, canvas, a file) only adds colours.
+//! Protocol-independent view models. These pure functions convert a frame or a run into shapes with class names, so
+//! that a renderer (SVG, canvas or file) only has to add colours.
 //!
 //! | what | where |
 //! |---|---|

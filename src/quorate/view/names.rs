@@ -1,13 +1,13 @@
-//! The names of things in both languages, for labels, tooltips and screen readers.
+//! Localised names of nodes, messages, quorums and faults, for labels, tooltips and screen readers.
 
 use super::tally::{Answer, Share, TallyRing};
 use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, Time, listed_with_and, said, shown};
 use crate::quorum::Rule;
 use crate::sim::{Fault, FaultKind, FaultSpec, FaultType, Flight, Health, MessageName, NodeFrame, Which};
 
-/// Said of a node that is down.
+/// The label for a crashed node.
 pub const CRASHED: Text = text!("crashed");
-/// Said of a node that is paused.
+/// The label for a paused node.
 pub const PAUSED: Text = text!("paused");
 
 /// Returns a short note if a node is running, but its disk is stalled at time `at`.
@@ -18,10 +18,10 @@ pub fn disk_status(faults: &[FaultSpec], node: &NodeFrame, at: Time, lang: Lang)
     is_stalled.then(|| said!(lang, "disk stalled"))
 }
 
-/// The most nodes of a quorum that are named one by one; of a larger quorum only the number is given.
+/// The maximum number of nodes to list by name. Larger sets are shown as a count.
 pub(crate) const LISTED_MAX: usize = 8;
 
-/// An epoch: `term 3`, `任期 3`.
+/// Formats an epoch, such as `term 3` or `任期 3`.
 #[must_use]
 pub fn epoch(spec: &Spec, epoch: u32, lang: Lang) -> String {
     let mut out = spec.epoch.name.get(lang).to_owned();
@@ -30,7 +30,7 @@ pub fn epoch(spec: &Spec, epoch: u32, lang: Lang) -> String {
     out
 }
 
-/// The role of a node, or that it is down or paused.
+/// Returns the name of a node's role, or its health if it is crashed or paused.
 #[must_use]
 pub fn role(spec: &Spec, node: &NodeFrame, lang: Lang) -> &'static str {
     match node.health {
@@ -56,13 +56,14 @@ pub fn node(spec: &Spec, node: &NodeFrame, lang: Lang) -> String {
     format!("{}{comma}{}{comma}{weight}", node.id, parts.join(comma))
 }
 
-/// The name of a message in its paper.
+/// Returns the name that the protocol's paper uses for a message type.
 #[must_use]
 pub fn message_word(spec: &Spec, brief: &Fact) -> &'static str {
     spec.messages.get(usize::from(brief.code)).map_or("?", |word| word.name)
 }
 
-/// A message as in the trace: `S3 → S1 RequestVote #2`; or `m17` if only its number is known.
+/// Formats a message identifier as in the trace, such as `S3 → S1 RequestVote #2`, or `m17` if only its number is
+/// known.
 #[must_use]
 pub fn touched(spec: &Spec, message: Which, lang: Lang) -> String {
     let MessageName { from, to, kind, nth, copy } = match message {
@@ -88,7 +89,7 @@ pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
     listed_with_and(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
-/// A list of nodes, or only their number if they are too many to read.
+/// Formats a list of nodes, or only their count if the list is too long.
 pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
     match list.len() {
         0..=LISTED_MAX => nodes(list.iter().copied(), lang),
@@ -96,8 +97,8 @@ pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
     }
 }
 
-/// The nodes that formed a quorum and, unless this `is_told` already, how much weight was needed. If votes have
-/// different weights, each node is given with its own.
+/// Describes which nodes formed a quorum and, unless `is_count_stated`, how many votes were needed. If any weight
+/// differs from 1, each node is followed by its weight.
 #[must_use]
 pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
     let yes: Vec<&Share> = ring.shares.iter().filter(|share| share.answer == Answer::Yes).collect();
@@ -149,7 +150,7 @@ pub fn weights(rule: &Rule) -> String {
     rule.weights().iter().map(u8::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// A name as it stands within a sentence: `Prepare` becomes `prepare`, `PreVote` stays.
+/// Lowercases a name for use in the middle of a sentence. `Prepare` becomes `prepare`, but `PreVote` is unchanged.
 #[must_use]
 pub fn within(name: &str) -> String {
     let word = name.split(' ').next().unwrap_or_default();
@@ -160,20 +161,21 @@ pub fn within(name: &str) -> String {
     chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_ascii_lowercase(), chars.as_str()))
 }
 
-/// The receivers of messages, without the sender if there is only one: a node can always reach itself.
+/// Returns the receivers affected by a link fault. A sole sender is excluded, because a node can always reach itself.
 fn others(from: NodeSet, to: NodeSet) -> NodeSet {
     if from.len() == 1 { to.minus(from) } else { to }
 }
 
-/// Senders and receivers within a sentence: `S1` and `S3, S4 and S5`, or only their number if there are more
-/// than six.
+/// Formats senders and receivers for use in a sentence, such as `S1` and `S3, S4 and S5`. A set of more than six
+/// nodes is shown as a count.
 #[must_use]
 pub fn ends(from: NodeSet, to: NodeSet, lang: Lang) -> (String, String) {
     let who = |set: NodeSet| if set.len() <= 6 { self::nodes(set.iter(), lang) } else { group(set, lang) };
     (who(from), who(others(from, to)))
 }
 
-/// The label in the window of a fault, in a cluster of `nodes` nodes: `crash`, `partition {S4, S5} | rest`.
+/// Returns the label for a fault's timeline bar in a cluster of `nodes` nodes, such as `crash` or
+/// `partition {S4, S5} | rest`.
 #[must_use]
 pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     fault_label(&kind.into(), nodes, lang)
@@ -216,7 +218,7 @@ pub fn fault_label(kind: &FaultType, nodes: usize, lang: Lang) -> String {
     }
 }
 
-/// The name of a fault without its times: `Crash of S1`.
+/// Returns the title of a fault without its times, such as "Crash of S1".
 #[doc(hidden)]
 #[must_use]
 pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
@@ -241,7 +243,7 @@ pub fn fault_title(kind: &FaultType, nodes: usize, lang: Lang) -> String {
     }
 }
 
-/// The accessible name of a fault: `Crash of S1 from 1010 to 1600 ms`.
+/// Returns the description of a fault for screen readers, such as "Crash of S1 from 1010 to 1600 ms".
 #[must_use]
 pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
     fault_with_times(&what.into(), nodes, enabled, lang)

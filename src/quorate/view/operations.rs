@@ -1,80 +1,81 @@
-//! The operations of clients over time: a lane for each client, and a bar from each call to its answer.
+//! Lays out client operations over time, with a lane for each client and a bar from each call to its reply.
 
 use crate::model::{ClientId, Lang, Literals, Outcome, Time, said};
 use crate::sim::Operation;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The most bars that are drawn.
+/// The maximum number of operation bars to draw.
 pub const BARS_MAX: usize = 240;
 /// The number of bars of the busiest client that fit into the initial window.
 const BARS_SHOWN: u64 = 7;
-/// The position of the moment on show in the window, as a share of the width, unless the start or end of the run
-/// prevents it.
+/// The preferred position of the playhead, as a fraction of the window's width. It differs near the start and end
+/// of the run.
 const NOW_AT: f64 = 0.7;
-/// The shortest window, in µs.
+/// The shortest time range that the chart of client operations can show, in µs.
 const SHORTEST_US: u64 = 2_000;
 
-/// The state of an operation at the moment on show.
+/// The state of an operation at the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OperationState {
-    /// It has not been called yet.
+    /// The operation has not been called yet.
     Coming,
-    /// It waits for its answer.
+    /// The operation is waiting for its reply.
     Waiting,
-    /// It succeeded.
+    /// The operation succeeded.
     Done,
-    /// It was refused, or found another value than expected.
+    /// The operation was rejected, or found an unexpected value.
     Not,
 }
 
-/// The bar of an operation.
+/// The bar that represents one client operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OperationBar {
-    /// Its index in the history; also the key in lists of elements.
+    /// The operation's index in the history, which is also its key in lists of elements.
     pub place: u32,
-    /// The client that called it.
+    /// The client that called the operation.
     pub client: ClientId,
-    /// Its row, counted from the top over all lanes.
+    /// The bar's row, counted from the top across all lanes.
     pub row: u16,
-    /// Start of the bar, as a share of the window's width; negative if it is before the window.
+    /// The start of the bar, as a fraction of the window's width. Negative if it starts before the window.
     pub from: f64,
-    /// End of the bar, in the same unit.
+    /// The end of the bar, as a fraction of the window's width.
     pub until: f64,
-    /// End of the room for its label, in the same unit: the start of the next bar in its row.
+    /// The right limit for the label, which is the start of the next bar in the row, as a fraction of the window's
+    /// width.
     pub room: f64,
-    /// Whether it is never answered in this run.
+    /// Whether the operation never receives a reply in this run.
     pub open: bool,
-    /// The point at which it takes effect in an order that explains the answers, in the same unit; `None` if
-    /// unknown.
+    /// The linearization point as a fraction of the window's width, or `None` if it is unknown.
     pub point: Option<f64>,
-    /// Whether it belongs to the operations that no order explains.
+    /// Whether the operation is in the set that cannot be linearized.
     pub unordered: bool,
-    /// Its state at the moment on show.
+    /// The operation's state at the playhead.
     pub state: OperationState,
-    /// Short form: `x=a`, or `x? → b` once it is answered.
+    /// A short label for the operation, such as `x=a` for a write or `x? → b` for a completed read.
     pub label: String,
-    /// The whole operation in words.
+    /// A full description of the operation.
     pub name: String,
 }
 
-/// The rows of one client.
+/// The rows that one client's operations occupy in the chart of client operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientLane {
     /// The client.
     pub client: ClientId,
-    /// Its first row.
+    /// The index of the lane's first row.
     pub first: u16,
-    /// The number of rows: the most operations that the client has pending at once.
+    /// The number of rows, which equals the client's maximum number of concurrent operations.
     pub rows: u16,
 }
 
-/// The order of the operations, as far as it is known.
+/// The known linearization points of the operations.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Order<'a> {
-    /// For each operation, by index in the history, when it takes effect, in µs; `None` if it does not.
+    /// The linearization point of each operation in µs, by history index, or `None` if the operation does not take
+    /// effect.
     pub points: &'a [Option<u64>],
-    /// The operations, by index, that no order explains.
+    /// The indices of the operations that cannot be linearized.
     pub unordered: &'a [u32],
 }
 
@@ -85,7 +86,7 @@ pub struct OperationLanes {
     pub from: Time,
     /// End of the window.
     pub until: Time,
-    /// The moment on show, as a share of the window's width.
+    /// The position of the playhead, as a fraction of the window's width.
     pub now: f64,
     /// A lane for every client that calls anything in the run.
     pub lanes: Vec<ClientLane>,
@@ -95,8 +96,8 @@ pub struct OperationLanes {
     pub left_out: usize,
 }
 
-/// A window of time around the moment `at` of a run up to `end`. It is long enough for a few operations of
-/// the busiest client, times `zoom`.
+/// Returns a time window around `at` in a run that ends at `end`. Its length is enough for a few operations of the
+/// busiest client, multiplied by `zoom`.
 ///
 /// ```
 /// use quorate::{model::Time, view::operations_window};
@@ -121,10 +122,10 @@ pub fn operations_window(operations: &[Operation], at: Time, end: Time, zoom: f6
     (Time(from), Time(from + length))
 }
 
-/// The rows of a client's lane, while its operations are gone through in the order of their calls.
+/// Assigns a client's operations to rows so that they do not overlap. Operations must be added in call order.
 #[derive(Clone, Default)]
 struct Rows {
-    /// The rows that have an operation, with the time at which it ends.
+    /// The occupied rows, each with the time at which its operation ends.
     busy: BinaryHeap<Reverse<(Time, usize)>>,
     free: BinaryHeap<Reverse<usize>>,
 }
@@ -134,7 +135,7 @@ impl Rows {
         self.busy.len() + self.free.len()
     }
 
-    /// Gives an operation the first row that is free at its call, or a new one.
+    /// Assigns an operation to the first row that is free when it is called, adding a row if necessary.
     fn take(&mut self, operation: &Operation) -> usize {
         while let Some(&Reverse((end, row))) = self.busy.peek()
             && end <= operation.called
@@ -160,7 +161,7 @@ pub fn operation_lanes(
     operation_lanes_with(Literals::NONE, operations, window, now, order, lang)
 }
 
-/// The same with the keys and values of a real system.
+/// Like `operation_lanes`, but displays the original keys and values from a real system.
 #[doc(hidden)]
 #[must_use]
 pub fn operation_lanes_with(
@@ -243,12 +244,11 @@ fn state(operation: &Operation, now: Time) -> OperationState {
     }
 }
 
-/// Client and operation in short, as long as it is pending: `c1 x=b`.
+/// Returns a short label for a pending operation, such as `c1 x=b`.
 pub(super) fn brief_of(literals: &Literals, operation: &Operation) -> String {
     format!("c{} {}", operation.command.request.client.0 + 1, literals.op(operation.command.op))
 }
 
-/// The whole operation in words, as long as it is pending.
 pub(super) fn name_of(literals: &Literals, operation: &Operation, lang: Lang) -> String {
     name(literals, operation, OperationState::Waiting, None, lang)
 }

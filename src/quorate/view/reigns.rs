@@ -1,28 +1,28 @@
-//! The leaders over time, in one line for all nodes. If several lead at once, there are more lines.
+//! Lays out all leadership periods on one row of the timeline. Concurrent leaders get additional rows.
 
 use super::{Doing, History, hue};
 use crate::model::{NodeId, RoleWord, Spec, Time};
 
-/// A period in which a node leads.
+/// A timeline bar for a period in which a node is the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reign {
     /// The leader.
     pub node: NodeId,
-    /// Start.
+    /// The start time.
     pub from: Time,
-    /// End.
+    /// The end time.
     pub until: Time,
-    /// Its first role, as an index in the protocol's list.
+    /// The leader's initial role, as an index into the protocol's roles.
     pub role: u8,
-    /// The colour of its epoch.
+    /// The colour of the leader's epoch.
     pub hue: u8,
-    /// Its line: 0, unless another node leads at the same time.
+    /// The bar's row, which is 0 unless another node is leader at the same time.
     pub line: u8,
 }
 
-/// The most lines.
+/// The maximum number of rows for concurrent leaders.
 const LINES_MAX: usize = 3;
-/// The most periods that are drawn in a line.
+/// The maximum number of bars to draw in one row.
 const REIGNS_MAX: usize = 300;
 
 /// All periods in which a node leads, sorted by their start.
@@ -38,7 +38,7 @@ pub fn reigns(history: &History, spec: &Spec) -> Vec<Reign> {
         Doing::Role { .. } | Doing::Paused | Doing::Crashed => None,
     };
     let mut reigns: Vec<Reign> = NodeId::all(history.nodes()).flat_map(whole).filter_map(leads).collect();
-    // A leader that changes from one office to another, such as to coordinate a transaction, goes on leading.
+    // Switching between leader roles, for example to coordinate a transaction, does not start a new bar.
     let is_office = |role: u8| spec.roles.get(usize::from(role)).is_some_and(RoleWord::is_office);
     reigns.dedup_by(|next, one| {
         let goes_on = (one.node, one.until, one.hue) == (next.node, next.from, next.hue)
@@ -57,7 +57,7 @@ pub fn reigns(history: &History, spec: &Spec) -> Vec<Reign> {
     reigns
 }
 
-/// The periods that are drawn. If there are too many, short ones that closely follow another are left out.
+/// Returns the leader bars to draw. If there are too many, short bars that closely follow another bar are omitted.
 #[must_use]
 pub fn drawn_reigns(history: &History, spec: &Spec) -> Vec<Reign> {
     let mut reigns = reigns(history, spec);

@@ -1,18 +1,18 @@
-//! Finds events in a trace by words, as a person types them.
+//! Searches a trace for events that match the words typed by the user.
 
 use crate::model::Spec;
 use crate::sim::{Record, Trace};
 
-/// The most typed characters that count. Each word is looked for in thousands of lines.
+/// The maximum length of a query in characters. It is limited because each word is matched against thousands of lines.
 const TYPED_MAX: usize = 200;
 
-/// The words that the line of an event must have: names of nodes, messages, rules and timers, parts of these, kinds
-/// of events, or sections of papers.
+/// A search query, consisting of words that must all appear in an event's trace line. Words can be full or partial
+/// names of nodes, messages, rules and timers, kinds of events, or sections of papers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sought(Vec<String>);
 
 impl Sought {
-    /// Reads what was typed; `None` if it is empty.
+    /// Parses a query, or returns `None` if it is blank.
     #[must_use]
     pub fn read(typed: &str) -> Option<Self> {
         let typed: String = typed.trim_start().chars().take(TYPED_MAX).collect();
@@ -22,8 +22,8 @@ impl Sought {
         (!words.is_empty()).then_some(Self(words))
     }
 
-    /// Whether the line of a record has all the words. A word that ends with a digit, such as `S1` or `term=1`, must
-    /// not go on with another one.
+    /// Returns whether a record's trace line contains all the words. A word that ends in a digit, such as `S1` or
+    /// `term=1`, does not match if another digit follows it.
     #[must_use]
     pub fn fits(&self, trace: &Trace, record: &Record, spec: &Spec) -> bool {
         let rule = record.rule().and_then(|rule| spec.rules.get(usize::from(rule.code)));
@@ -38,11 +38,11 @@ impl Sought {
         self.0.iter().all(has)
     }
 
-    /// Looks at some records, beginning with the one at `from` and going on or back, and returns the first that fits,
-    /// or where to continue; `Err(None)` at the end of the trace.
+    /// Returns the index of the first matching record, searching up to `records_max` records forwards or backwards
+    /// from `from`.
     ///
     /// # Errors
-    /// If none of them fits.
+    /// If no record matches, returns the index at which to continue, or `None` at the end of the trace.
     pub fn find(
         &self,
         trace: &Trace,

@@ -1,25 +1,26 @@
-//! The tally ring around a node that gathers a quorum: an arc for each voter, as long as its share of the
-//! weight, and a notch where the quorum is reached.
+//! The tally ring drawn around a node that is collecting votes. It has an arc for each voter, proportional to its
+//! weight, and a notch at the quorum threshold.
 
 use super::hue;
 use crate::model::{NodeId, NodeSet, Spec, Tone, Weight};
 use crate::quorum::{Phase, Rule};
 use crate::sim::{Flight, Frame, Health, NodeFrame};
 
-/// The answer of a voter, in the order in which the arcs are drawn.
+/// The state of a voter's vote. Arcs are drawn in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Answer {
-    /// A yes that has arrived.
+    /// A yes vote that has arrived.
     Yes,
-    /// A yes in flight that will arrive.
+    /// A yes vote that is in flight and will arrive.
     ComingYes,
-    /// No answer yet.
+    /// The voter has not replied yet.
     Open,
-    /// A yes that has arrived, but is no part of the nearest quorum. This happens only if votes do not decide.
+    /// A yes vote that has arrived but does not help to complete the quorum that needs the fewest further votes.
+    /// This only happens with custom quorum rules.
     Spare,
-    /// A no in flight.
+    /// A no vote that is in flight.
     ComingNo,
-    /// A no that has arrived.
+    /// A no vote that has arrived.
     No,
 }
 
@@ -38,12 +39,12 @@ impl Answer {
     }
 }
 
-/// The arc of one voter. Positions are in turns of the ring, from 0 to 1.
+/// One voter's arc in a tally ring. Positions are fractions of the full circle, from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Share {
     /// The voter.
     pub node: NodeId,
-    /// Its answer.
+    /// The state of the node's vote.
     pub answer: Answer,
     /// Start of the arc.
     pub from: f64,
@@ -51,18 +52,18 @@ pub struct Share {
     pub until: f64,
 }
 
-/// The progress of a quorum.
+/// A node's progress towards a quorum, drawn as a ring around the node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TallyRing {
-    /// The node that gathers it.
+    /// The node that is collecting the votes.
     pub gatherer: NodeId,
-    /// The phase that needs it.
+    /// The phase that needs the quorum.
     pub phase: Phase,
     /// The term or ballot, packed.
     pub epoch: u32,
     /// The colour of the epoch.
     pub hue: u8,
-    /// The arcs of all voters with a weight: first those who agreed, last those who refused.
+    /// The arcs of all voters with non-zero weight, with yes votes first and no votes last.
     pub shares: Vec<Share>,
     /// The nodes that have agreed.
     pub yes: NodeSet,
@@ -72,21 +73,21 @@ pub struct TallyRing {
     pub open: NodeSet,
     /// The nodes that have refused, or whose refusal is in flight.
     pub no: NodeSet,
-    /// The weight of the nodes in `yes`, without those that are [`Answer::Spare`].
+    /// The total weight of the nodes in `yes`, excluding [`TallyVoteState::Spare`] votes.
     pub weight: u32,
-    /// The weight that is needed.
+    /// The weight needed for a quorum.
     pub threshold: u32,
     /// The weight of all voters.
     pub total: u32,
-    /// The greatest weight that can still be reached: nodes that agreed or have a yes in flight, and open
-    /// ones that are up and reachable.
+    /// The maximum weight that can still be reached. It includes yes votes that have arrived or are in flight, and
+    /// running, reachable nodes that have not replied.
     pub possible: u32,
-    /// During a change of weights, the same for the next rule, whose quorum is needed as well.
+    /// During a change of weights, the tally under the new rule, which also needs a quorum.
     pub next: Option<Box<Self>>,
 }
 
 impl TallyRing {
-    /// The voters that agreed, with their weights: `S1 3 + S2 2`.
+    /// Formats the yes voters with their weights, such as `S1 3 + S2 2`.
     #[must_use]
     pub fn sum(&self) -> String {
         let yes = self.shares.iter().filter(|share| share.answer == Answer::Yes);
@@ -100,14 +101,14 @@ impl TallyRing {
         ((share.until - share.from) * f64::from(self.total)).round() as u32
     }
 
-    /// The quorum that a node gathers at a moment; `None` if it gathers none.
+    /// Returns a node's tally in a frame, or `None` if it is not collecting votes.
     #[must_use]
     pub fn of(frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
         let answers: Vec<&Flight> = answers(frame).filter(|flight| flight.to == node.id).collect();
         Self::with(&answers, frame, node, rule, spec)
     }
 
-    /// The same for each node in turn. The messages in flight are looked through only once.
+    /// Returns the tally of every node, scanning the in-flight messages only once.
     #[must_use]
     pub fn each(frame: &Frame, rule: &Rule, spec: &Spec) -> Vec<Option<Self>> {
         let mut by_node = vec![Vec::new(); frame.nodes.len()];
@@ -119,7 +120,7 @@ impl TallyRing {
     }
 
     fn with(answers: &[&Flight], frame: &Frame, node: &NodeFrame, rule: &Rule, spec: &Spec) -> Option<Self> {
-        // A node counts by the rule that it knows, which may not be the latest.
+        // A node uses the quorum rule that it knows, which may be out of date.
         let rule = node.rule.as_ref().unwrap_or(rule);
         let mut ring = Self::by(answers, frame, node, rule, spec)?;
         ring.next = rule.next().and_then(|next| Self::by(answers, frame, node, next, spec)).map(Box::new);
@@ -213,13 +214,14 @@ impl TallyRing {
         Some(ring)
     }
 
-    /// The position of the notch, in turns: 1 if even all voters together do not suffice.
+    /// Returns the position of the threshold notch as a fraction of the circle, or 1 if the threshold exceeds the
+    /// total weight.
     #[must_use]
     pub fn notch(&self) -> f64 {
         (f64::from(self.threshold) / f64::from(self.total.max(1))).min(1.0)
     }
 
-    /// Whether the votes so far are a quorum, also by the next rule if there is one.
+    /// Returns whether the votes received form a quorum, under both rules if the weights are changing.
     #[must_use]
     pub fn is_won(&self) -> bool {
         self.weight >= self.threshold && self.next.as_ref().is_none_or(|next| next.is_won())

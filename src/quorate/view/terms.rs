@@ -4,7 +4,7 @@ use crate::model::{Lang, Text};
 
 /// A term with its explanation.
 struct Term {
-    /// The forms in which it occurs: whole words in lower case, with a comma between them.
+    /// The term's spellings, as a comma-separated list of whole lowercase words.
     forms: Text,
     means: Text,
 }
@@ -67,7 +67,8 @@ const TERMS: &[Term] = terms! {
     "view, views" "A numbered period during which one node is the primary.";
 };
 
-/// Splits a text into pieces. The first occurrence of each term is a piece of its own, with its explanation.
+/// Splits text into segments so that the first occurrence of each glossary term is a separate segment, paired with
+/// its definition.
 #[must_use]
 pub fn explained(text: &str, lang: Lang) -> Vec<(&str, Option<&'static str>)> {
     let mut found: Vec<(usize, usize, usize)> = Vec::new();
@@ -79,7 +80,7 @@ pub fn explained(text: &str, lang: Lang) -> Vec<(&str, Option<&'static str>)> {
             found.extend(places.map(|from| (from, from + form.len(), place)));
         }
     }
-    // If two terms begin at the same place, the longer one counts.
+    // If two terms start at the same position, prefer the longer term.
     found.sort_by_cached_key(|(_, until, _)| !(*until as u64));
     found.sort_by_cached_key(|(from, ..)| *from as u64);
     let (mut pieces, mut at, mut told) = (Vec::new(), 0, Vec::new());

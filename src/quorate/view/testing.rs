@@ -1,4 +1,4 @@
-//! A small protocol and a moment of a run, for the tests of pictures.
+//! Test fixtures for the view code: a minimal protocol and builders for frames.
 
 use crate::model::{
     ArgKind, Epoch, Fact, Gathering, MessageWord, NodeId, NodeSet, Notice, PhaseWord, RoleWord, RuleWord,
@@ -48,7 +48,7 @@ pub(super) const SPEC: Spec = Spec {
     rounds: &[],
 };
 
-/// Followers with these weights, in term 3.
+/// Returns a frame of followers with the given weights, in term 3.
 pub(super) fn frame(weights: &[u8]) -> Frame {
     let node = |(place, weight): (usize, &u8)| NodeFrame {
         id: NodeId::at(place),
@@ -72,7 +72,7 @@ pub(super) fn frame(weights: &[u8]) -> Frame {
     }
 }
 
-/// Lets a node gather a quorum in term 3.
+/// Makes a node a candidate that has received the given votes in term 3.
 pub(super) fn gathers(frame: &mut Frame, node: u8, yes: &[u8], no: &[u8]) {
     let set = |list: &[u8]| list.iter().map(|node| NodeId(*node)).collect();
     let node = &mut frame.nodes[usize::from(node)];

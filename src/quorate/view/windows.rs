@@ -1,10 +1,10 @@
-//! The windows of faults on the timeline: boxes over the lanes of the nodes that they affect.
+//! Lays out faults on the timeline as bars over the lanes of the affected nodes.
 
 use super::{Lanes, names};
 use crate::model::{Lang, NodeId, NodeSet, Time};
 use crate::sim::{Fault, FaultSpec};
 
-/// A box of a fault's window, in pixels.
+/// One rectangle of a fault's timeline bar, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pane {
     /// Left edge.
@@ -17,27 +17,27 @@ pub struct Pane {
     pub height: f64,
 }
 
-/// A fault as it is drawn.
+/// The bar that represents a fault on the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WindowMark {
-    /// Its index in the scenario's list; also the key in lists of elements.
+    /// The fault's index in the scenario, which is also its key in lists of elements.
     pub place: usize,
-    /// CSS classes: `pic-fault`, the kind, and `off` if it is disabled.
+    /// The CSS classes: `pic-fault`, the kind of fault, and `off` if the fault is disabled.
     pub class: String,
     /// A box for each group of adjacent lanes that are affected.
     pub panes: Vec<Pane>,
-    /// Whether it covers the bar of a lane instead of framing lanes.
+    /// Whether the fault is drawn as a filled bar in one lane rather than a frame around lanes.
     pub solid: bool,
     /// The text in the box.
     pub label: String,
-    /// Its accessible name.
+    /// The fault's name for screen readers.
     pub name: String,
-    /// Whether it lasts to the end of the run, so that it has no right edge.
+    /// Whether the fault lasts until the end of the run, so that its bar has no right edge.
     pub endless: bool,
 }
 
 impl WindowMark {
-    /// The texts for the box: the whole label, and a shorter one for a narrow box.
+    /// Returns the full label, followed by shorter versions for narrow bars.
     pub fn labels(&self) -> impl Iterator<Item = &str> {
         [
             self.label.as_str(),
@@ -48,7 +48,7 @@ impl WindowMark {
     }
 }
 
-/// The faults of a scenario, each with whether it is enabled, drawn over the lanes.
+/// Lays out a timeline bar for each fault. Each item in `faults` is a fault and whether it is enabled.
 #[must_use]
 pub fn windows<'a>(
     faults: impl IntoIterator<Item = (&'a Fault, bool)>,
@@ -100,7 +100,7 @@ fn grown(lanes: &Lanes) -> f64 {
     (lanes.bar / 2.0 + 4.0).min(lanes.pitch / 2.0)
 }
 
-/// Groups of adjacent lanes: the first and the last of each.
+/// Groups nodes into ranges of adjacent lanes, and returns the first and last node of each.
 fn neighbours(set: NodeSet) -> Vec<(NodeId, NodeId)> {
     let mut runs: Vec<(NodeId, NodeId)> = Vec::new();
     for node in set.iter() {

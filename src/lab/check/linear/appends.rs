@@ -1,14 +1,15 @@
-//! Splits a text that was read into the appends that produced it. This works if no two
-//! appends add the same text.
+//! Splits a string returned by a read into the appends that produced it. This requires all appended strings to be
+//! distinct.
 
 use super::{Datum, Object};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The error that written values are not distinct, so that zones decide nothing.
+/// An error indicating that the written or appended values are not distinct, so the fast linearizability check for
+/// unique values does not apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Repeated;
 
-/// The texts that were written and appended, each with a number.
+/// The strings that were written or appended to a register, each with an identifying number.
 #[derive(Clone, Debug)]
 pub(super) struct Appends {
     whole: Known,
@@ -32,31 +33,31 @@ impl Known {
     }
 }
 
-/// The text of a value that others are appended to; empty if there is no value.
+/// Returns a value's text, or an empty string for `NIL`.
 fn text(object: &Object, value: Datum) -> String {
     if value == Datum::NIL { String::new() } else { object.text(value) }
 }
 
 impl Appends {
-    /// A register with these written values, and no appends yet.
+    /// Creates an index that contains the given written values and no appends.
     pub(super) fn new(object: &Object, whole: &BTreeMap<Datum, u32>) -> Result<Self, Repeated> {
         let mut appends = Self { whole: Known::default(), parts: Known::default() };
         whole.iter().try_for_each(|(value, number)| appends.write(object, *value, *number))?;
         Ok(appends)
     }
 
-    /// Adds a value that is written as a whole.
+    /// Records a value that overwrites the register.
     pub(super) fn write(&mut self, object: &Object, value: Datum, number: u32) -> Result<(), Repeated> {
         self.whole.add(text(object, value), number)
     }
 
-    /// Adds a value that is appended.
+    /// Records a value that is appended to the register.
     pub(super) fn append(&mut self, object: &Object, value: Datum, number: u32) -> Result<(), Repeated> {
         let text = text(object, value);
         if text.is_empty() { Err(Repeated) } else { self.parts.add(text, number) }
     }
 
-    /// The number of an appended value.
+    /// Returns the ID of the append that added `value` to the register, if there is one.
     pub(super) fn number(&self, object: &Object, value: Datum) -> Option<u32> {
         self.parts.get(&text(object, value))
     }
@@ -71,8 +72,8 @@ impl Appends {
         self.parts.numbers.remove(text(object, value).as_str());
     }
 
-    /// The way in which a text was produced: the number of the written value, and then those of the values
-    /// appended to it, in order. `None` if nothing produces it.
+    /// Splits a value into the write and the appends that produced it, and returns their numbers in order. Returns
+    /// `None` if no sequence produces the value.
     pub(super) fn path(&self, object: &Object, value: Datum) -> Result<Option<Vec<u32>>, Repeated> {
         let text = text(object, value);
         let (mut rest, mut path) = (text.as_str(), Vec::new());

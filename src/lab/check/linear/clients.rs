@@ -1,4 +1,4 @@
-//! Translates the requests and answers of the simulator's clients for the checkers.
+//! Converts the requests and replies of simulated clients into input for the linearizability checkers.
 //!
 //! | request | answer | meaning |
 //! |---|---|---|
@@ -9,13 +9,11 @@
 //! | `Pair` | `Done` | a write of two registers at once |
 //! | `Acquire` | `Granted`, `Held` | a grant with this token, or none because another client holds the lock |
 //! | `Release` | `Done`, `Differs` | the lock is released, or not, because the client did not hold it |
-//! | `Tree` | `Done`, `Differs`, `Value`, `Names` | a change of the tree, a change that was
-//! impossible, or the contents |
+//! | `Tree` | `Done`, `Differs`, `Value`, `Names` | a change of the tree, a change that was impossible, or the contents |
 //! | any | `Refused` | nothing: the operation did not happen |
-//! | any | none, or `Unknown` | the operation may have happened at any time since the
-//! call, or may still happen |
+//! | any | none, or `Unknown` | the operation may have happened at any time since the call, or may still happen |
 //!
-//! A redirect is no answer, as the client asks again. Times are in simulated µs.
+//! A redirect does not count as a reply, because the client retries. Times are in simulated µs.
 
 use super::moments::{Event, in_order};
 use super::{Answer, Budget, Call, Datum, Doing, Failure, Lineariser, Model, Object, SoFar, Verdict};
@@ -29,7 +27,7 @@ const fn datum(value: Option<Value>) -> Datum {
     }
 }
 
-/// The key and the kind of an operation; `None` if it does nothing to an object of this model.
+/// Converts a client operation to a key and a checker operation, or returns `None` if `model` does not support it.
 fn doing(op: Op, model: Model) -> Option<(u32, Doing)> {
     let (key, doing) = done(op)?;
     // This model has only one register.
@@ -59,7 +57,7 @@ const fn done(op: Op) -> Option<(u32, Doing)> {
     }
 }
 
-/// The answer that an outcome stands for; `None` if the operation did not happen.
+/// Converts a request's outcome to a checker response, or returns `None` if the outcome gives no result to check.
 const fn told(outcome: Outcome) -> Option<Answer> {
     match outcome {
         Outcome::Done => Some(Answer::Done),
@@ -75,8 +73,8 @@ const fn told(outcome: Outcome) -> Option<Answer> {
     }
 }
 
-/// Marks a refusal by a lock as late if the client has made another request since, which may
-/// have been handled first.
+/// Marks a rejected lock operation as late if the client has since sent another request, which may have been
+/// handled first.
 const fn told_late(doing: Doing, answer: Answer, has_asked_since: bool) -> Answer {
     match (doing, answer) {
         (Doing::Acquire | Doing::Return(_), Answer::Differs) if has_asked_since => Answer::Late,
@@ -84,9 +82,9 @@ const fn told_late(doing: Doing, answer: Answer, has_asked_since: bool) -> Answe
     }
 }
 
-/// The calls of a simulated history, each with its index in the history. Operations that did not
-/// happen are left out. Operations at the same µs overlap, unless a client made one of them after
-/// the answer to the other.
+/// Converts a simulated history to calls, and also returns each call's index in the history. Operations that are
+/// known not to have happened are omitted. Operations in the same µs overlap, unless a client sent one after
+/// receiving the reply to the other.
 ///
 /// For [`Model::Once`], all keys are the same register.
 #[must_use]
@@ -111,7 +109,7 @@ pub fn of_history(history: &History, model: Model) -> (Vec<Call>, Vec<u32>) {
     (0..).zip(operations).filter_map(call).unzip()
 }
 
-/// The calls and returns of operations, in order.
+/// Returns the invocation and return events of `operations`, in chronological order.
 pub fn events(operations: &[Operation]) -> Vec<Event> {
     let times = |operation: &Operation| {
         let returned = operation.returned.map(|(at, ..)| at.0);
@@ -120,8 +118,8 @@ pub fn events(operations: &[Operation]) -> Vec<Event> {
     in_order(&operations.iter().map(times).collect::<Vec<_>>())
 }
 
-/// Checks the clients of a run while it goes on. The number of an operation is its index in the history,
-/// provided that every call is passed on.
+/// Checks client operations for linearizability while a run is in progress. An operation's number equals its index
+/// in the history, provided that every request is recorded.
 ///
 /// ```
 /// use quorate_lab::check::linear::{Clients, Model, SoFar};
@@ -146,20 +144,20 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// No client has made a request yet.
+    /// Creates a checker with an empty history.
     #[must_use]
     pub fn new(model: Model) -> Self {
         Self { run: Lineariser::new(Object::new(model)), deeds: Vec::with_capacity(super::DEEDS) }
     }
 
-    /// A checker without a limit on its work, however many operations overlap; for short histories.
+    /// Creates a checker with no work limit, however many operations overlap. Use this only for short histories.
     #[must_use]
     pub fn thorough(model: Model) -> Self {
         Self { run: Lineariser::with(Object::new(model), u64::MAX), deeds: Vec::with_capacity(super::DEEDS) }
     }
 
-    /// Checks the operations of a history up to a moment, in the order of their times. If calls and returns
-    /// are at the same µs, the calls come first, except for a call that a client makes after an answer.
+    /// Checks a history up to time `until`, in chronological order. Within the same µs, invocations come before
+    /// returns, except for a request that a client sends after receiving a reply.
     #[must_use]
     pub fn of(model: Model, history: &History, until: Time) -> Self {
         let mut following = Following::new(model, history, until);
@@ -167,7 +165,7 @@ impl Clients {
         following.clients
     }
 
-    /// Records that a client makes a request. Returns the number of the operation.
+    /// Records a client request, and returns the new operation's index in the history.
     pub fn called(&mut self, at: Time, command: &Command) -> u32 {
         let process = u32::from(command.request.client.0);
         self.deeds.push(Deed { command: *command, called: at, returned: None });
@@ -180,7 +178,7 @@ impl Clients {
         self.run.called(at.0, process, key, doing)
     }
 
-    /// Records the outcome of an operation. A number that belongs to no operation under way changes nothing.
+    /// Records the outcome of an operation. Does nothing if `op_index` does not refer to a pending operation.
     pub fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar {
         if let Some(deed) = self.deeds.get_mut(place as usize) {
             deed.returned = deed.returned.or(Some((at, outcome)));
@@ -195,7 +193,8 @@ impl Clients {
         }
     }
 
-    /// The answer, marked as late if the client has made another request since.
+    /// Returns the response, marked as late if it rejects a lock operation and the client has since sent another
+    /// request.
     fn as_heard(&self, place: u32, answer: Answer) -> Answer {
         let (Some(call), Some(deed)) = (self.run.calls().get(place as usize), self.deeds.get(place as usize))
         else {
@@ -208,27 +207,27 @@ impl Clients {
         told_late(call.doing, answer, is_no && has_asked_since())
     }
 
-    /// The underlying checker, with the verdict so far and the moments at which operations take effect.
+    /// Returns the underlying checker, which provides the verdict so far and the linearization points.
     #[must_use]
     pub const fn run(&self) -> &Lineariser {
         &self.run
     }
 
-    /// The failure with a sentence that explains it, if there is one. This searches again, which takes
-    /// longer than the verdict.
+    /// Returns the violation and its explanation, if there is one. This runs another search, so it is slower than
+    /// reading the verdict.
     #[must_use]
     pub fn witness(&self) -> Option<(Failure, Witness)> {
         self.told(self.run.failure()?)
     }
 
-    /// Adds a sentence to a failure.
+    /// Builds the witness that explains a violation.
     fn told(&self, failure: Failure) -> Option<(Failure, Witness)> {
         const NAMES: [&str; 4] = ["a", "b", "c", "d"];
         let deed = |place: &u32| self.deeds.get(*place as usize).copied().map(Arg::Deed);
         let mut args = vec![("answer", deed(&failure.stuck)?)];
         let others: Vec<u32> =
             failure.unordered.iter().copied().filter(|place| *place != failure.stuck).collect();
-        // If there are many, the last ones are named, because they are closest in time.
+        // If there are too many operations, list the last ones, because they are closest in time.
         let more = others.len().saturating_sub(NAMES.len());
         for (name, place) in NAMES.iter().zip(&others[more..]) {
             args.push((name, deed(place)?));
@@ -259,7 +258,7 @@ impl Clients {
     }
 }
 
-/// A check of clients' answers while a run goes on, as the monitor uses it.
+/// A consistency check that the monitor applies to client requests and replies during a run.
 pub trait Fits {
     /// Records that a client makes a request.
     fn called(&mut self, at: Time, command: &Command) -> SoFar;
@@ -267,21 +266,23 @@ pub trait Fits {
     /// Records the outcome of an operation.
     fn returned(&mut self, at: Time, place: u32, outcome: Outcome) -> SoFar;
 
-    /// A copy of its state. Without one, the runs of an outcome bar cannot start from a checkpoint.
+    /// Returns a copy of the checker and its state. If this returns `None`, the runs of a parameter sweep cannot
+    /// start from a checkpoint.
     #[doc(hidden)]
     fn duplicate(&self) -> Option<Box<dyn Fits>> {
         None
     }
 
-    /// The work done so far, in parts of configurations that were copied.
+    /// Returns the work that the checker has done so far, measured as the total size of the search states that it
+    /// copied.
     fn copied(&self) -> u64;
 
-    /// A sentence that explains what is wrong, if something is.
+    /// Returns an explanation of the violation, if there is one.
     fn witness(&self) -> Option<Witness>;
 
-    /// Decides what was left undecided, by a search of the whole history. Returns `Ok` if all answers fit;
-    /// otherwise the operation whose answer does not fit, the time of that answer, and an explanation. `None`
-    /// if the search takes too long, or the history is too long for it.
+    /// Resolves an inconclusive verdict by searching the whole history. Returns `Ok` if all replies are consistent.
+    /// Otherwise, the error contains the offending operation, the time of its reply and an explanation. Returns
+    /// `None` if the history is too long or the search exceeds its budget.
     fn settle(&self) -> Option<Result<(), (u32, Time, Witness)>>;
 }
 
@@ -324,7 +325,7 @@ impl Fits for Clients {
     }
 }
 
-/// Checks the clients of a complete history step by step.
+/// Feeds a complete client history to a linearizability checker in batches.
 #[derive(Clone, Debug)]
 pub struct Following {
     clients: Clients,
@@ -332,7 +333,7 @@ pub struct Following {
 }
 
 impl Following {
-    /// Starts a check of a history up to a moment.
+    /// Starts checking a history up to time `until`.
     #[must_use]
     pub fn new(model: Model, history: &History, until: Time) -> Self {
         let mut events = events(history.operations());
@@ -340,7 +341,7 @@ impl Following {
         Self { clients: Clients::new(model), events: events.into_iter() }
     }
 
-    /// Passes on up to `count` more calls and returns. Returns whether the end is reached.
+    /// Processes up to `count` more invocations and returns. Returns whether the check is finished.
     pub fn advance(&mut self, history: &History, count: usize) -> bool {
         for Event { place, is_return, .. } in self.events.by_ref().take(count) {
             let Some(operation) = history.operations().get(place as usize) else { continue };
@@ -352,7 +353,7 @@ impl Following {
         self.events.len() == 0
     }
 
-    /// The checker, with the part of the history that was passed on.
+    /// Returns the checker, which reflects the events processed so far.
     #[must_use]
     pub const fn clients(&self) -> &Clients {
         &self.clients

@@ -1,21 +1,21 @@
-//! All states that an object may be in at a moment of a run.
+//! Tracks every state that an object could be in at the current point of a run.
 //!
-//! A configuration consists of a state and, for each operation under way, whether it has taken effect, or
-//! which answers it could have got. No operation takes effect before it must, which is when some operation
-//! returns (Lowe 2017, *just-in-time linearization*). Operations that only observe need no choice: it is
-//! enough to remember the answers they could have got since their call. So a configuration is a choice among
-//! overlapping writes only, and operations that have returned are forgotten.
+//! A candidate state, or *configuration*, consists of an object state and, for each pending operation, either the
+//! fact that it has taken effect or the responses that it could have received. Operations only take effect when a
+//! return forces them to (Lowe 2017, *just-in-time linearization*). Read-only operations cause no branching,
+//! because it is enough to record the responses that were possible since their invocation. Configurations therefore
+//! only differ in how they order overlapping writes, and completed operations are discarded.
 //!
-//! If there are too many configurations, or they become too large, all are dropped. The check starts again as
-//! soon as an answer reveals the state. If several keys form one object, it starts again when no operation is
-//! under way, with unknown contents; the first read of a key then shows what it held.
+//! If the configurations become too numerous or too large, they are all dropped. The check restarts as soon as a
+//! response reveals the state. If several keys form one object, the check instead restarts with unknown contents
+//! when no operation is pending, and the first read of each key reveals its value.
 
 use super::part::Hashes;
 use super::paths::{Paths, Place};
 use super::{Answer, Datum, Doing, Object, State};
 use std::collections::HashMap;
 
-/// An operation under way.
+/// An operation that has been invoked but has not returned.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pending {
     pub(super) place: u32,
@@ -24,54 +24,55 @@ pub(super) struct Pending {
     pub(super) doing: Doing,
 }
 
-/// The state of an operation under way, in a configuration.
+/// Whether a pending operation has taken effect in one candidate state of the linearizability search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Slot {
-    /// The operation has taken effect, with this answer.
+    /// The operation has taken effect and produced this response.
     Done(Answer),
-    /// The operation has not taken effect. These are the answers it could have got without one, each with
-    /// its place in the order.
+    /// The operation has not taken effect. The list contains the responses that it could have received without
+    /// visibly changing the state, each with its position in the linearization.
     Waits(Vec<(Answer, Place)>),
-    /// Nothing is known: the operation may get any answer, and may still take effect.
+    /// Nothing is known about the operation. It may return any response, and may still take effect.
     Free,
 }
 
-/// A possible state of the object and of the operations under way.
+/// A possible state of the object and of the pending operations.
 #[derive(Clone, Debug)]
 struct Configuration {
     state: State,
-    /// A slot for each operation under way, in the same order.
+    /// The status of each pending operation, in the same order as the list of pending operations.
     slots: Vec<Slot>,
     path: u32,
-    /// The last step of the path at which an operation took effect.
+    /// The ID, in the linearization tree, of the last node on this candidate's path at which an operation took effect.
     effect: u32,
 }
 
-/// The verdict of the configurations.
+/// Whether an object's history is linearizable so far, according to its candidate states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Standing {
-    /// There is an order that explains all answers.
+    /// Some order of the operations explains all responses.
     Fits,
     /// Unknown, because the search became too expensive.
     Lost,
-    /// There is no such order.
+    /// No order of the operations explains all responses.
     Broken,
 }
 
-/// All possible configurations of an object.
+/// All states that an object and its pending operations could be in, given the history so far.
 #[derive(Clone, Debug)]
 pub(super) struct Configurations {
     pending: Vec<Pending>,
     list: Vec<Configuration>,
     paths: Paths,
     standing: Standing,
-    /// Whether the check has started again since the beginning, so that the paths are incomplete.
+    /// Whether the linearizability check gave up and later restarted, in which case the stored linearizations do
+    /// not cover the whole history.
     is_late: bool,
 }
 
 impl Configuration {
-    /// Gives each waiting operation the answer that it would get in the present state, if it would
-    /// leave the state unchanged.
+    /// Records the responses that each unapplied operation could receive in the current state without changing that
+    /// state.
     fn see(&mut self, object: &mut Object, pending: &[Pending]) {
         for (slot, pending) in self.slots.iter_mut().zip(pending) {
             let Slot::Waits(seen) = slot else { continue };
@@ -82,8 +83,8 @@ impl Configuration {
         }
     }
 
-    /// The configuration after a waiting operation takes effect. `None` if this makes no difference: the
-    /// state stays the same, and no other write could have been hidden by it.
+    /// Returns the configuration after applying a pending operation. Returns `None` if the operation is already
+    /// applied, or if it neither changes the state nor could hide another write.
     fn with_effect(
         &self,
         object: &mut Object,
@@ -93,7 +94,7 @@ impl Configuration {
     ) -> Option<Self> {
         let Pending { place, process, key, doing } = pending[which];
         let (state, answer) = object.apply(self.state, process, key, doing);
-        // Even a write of the present value hides other writes just before it.
+        // Even a write of the current value hides any writes immediately before it.
         let hides = || {
             object.model().is_blind(doing)
                 && self.slots.iter().zip(pending).enumerate().any(|(other, (slot, pending))| {
@@ -122,7 +123,7 @@ impl Configuration {
         Some(after)
     }
 
-    /// Sets the value that a key held when nothing was known about it.
+    /// Sets the value of a key whose contents were unknown.
     fn learn(&mut self, object: &mut Object, pending: &[Pending], key: u32, value: Datum) {
         self.state = object.learned(self.state, key, value);
         for (slot, _) in self.slots.iter_mut().zip(pending).filter(|(_, pending)| pending.key == key) {
@@ -135,13 +136,14 @@ impl Configuration {
         }
     }
 
-    /// Removes the slot of an operation that has returned.
+    /// Removes the status of an operation that has returned.
     fn without(mut self, which: usize) -> Self {
         self.slots.remove(which);
         self
     }
 
-    /// The cost of copying the configuration, as the number of its parts.
+    /// Returns the cost of copying this search state, based on its number of pending operations and their possible
+    /// responses.
     fn weight(&self) -> u64 {
         let weight = |slot: &Slot| match slot {
             Slot::Waits(seen) => 1 + seen.len(),
@@ -150,8 +152,8 @@ impl Configuration {
         1 + self.slots.iter().map(weight).sum::<usize>() as u64
     }
 
-    /// Writes a key that identifies the configuration except for the answers that waiting
-    /// operations could have got.
+    /// Writes a deduplication key for this search state to `key`. It ignores the possible responses of operations
+    /// that have not taken effect.
     fn key(&self, key: &mut Vec<u64>) {
         key.clear();
         key.push(u64::from(self.state.0));
@@ -165,7 +167,8 @@ impl Configuration {
         }));
     }
 
-    /// Whether this configuration can explain all that the other one can. The two must have the same key.
+    /// Returns whether this search state can explain every response that `other` can. Both must have the same
+    /// deduplication key.
     fn has_seen_as_much(&self, other: &Self) -> bool {
         self.slots.iter().zip(&other.slots).all(|(mine, others)| match (mine, others) {
             (Slot::Waits(mine), Slot::Waits(others)) => {
@@ -177,14 +180,15 @@ impl Configuration {
     }
 }
 
-/// Adds a possible answer with the first place at which it was possible.
+/// Adds a possible response, keeping only the first position in the linearization at which it was possible.
 fn remember(seen: &mut Vec<(Answer, Place)>, answer: Answer, place: Place) {
     if !seen.iter().any(|(known, _)| *known == answer) {
         seen.push((answer, place));
     }
 }
 
-/// A set of configurations in which none makes another one with the same key superfluous.
+/// A set of linearizability search states. It rejects a new state if an existing one can explain all of the same
+/// responses.
 #[derive(Default)]
 struct Found {
     list: Vec<Configuration>,
@@ -193,8 +197,7 @@ struct Found {
 }
 
 impl Found {
-    /// Adds a configuration, unless one that can explain as much is there already.
-    /// Returns whether it was added.
+    /// Adds a search state unless an existing one can explain all of its responses. Returns whether it was added.
     fn add(&mut self, new: Configuration) -> bool {
         new.key(&mut self.key);
         let Some(alike) = self.known.get_mut(self.key.as_slice()) else {
@@ -212,7 +215,7 @@ impl Found {
 }
 
 impl Configurations {
-    /// The start of a run, before any call.
+    /// Creates a single candidate in which the object has the state `first` and no operation is pending.
     pub(super) fn new(first: State) -> Self {
         let start =
             Configuration { state: first, slots: Vec::new(), path: Paths::START, effect: Paths::START };
@@ -224,17 +227,17 @@ impl Configurations {
         self.standing
     }
 
-    /// Whether no operation is under way.
+    /// Returns whether no operation is pending.
     pub(super) const fn is_idle(&self) -> bool {
         self.pending.is_empty()
     }
 
-    /// The operations under way.
+    /// Returns the history indices of the pending operations.
     pub(super) fn under_way(&self) -> impl Iterator<Item = u32> + '_ {
         self.pending.iter().map(|pending| pending.place)
     }
 
-    /// An order of all operations that took effect, if one is known.
+    /// Returns a valid order of all operations that took effect, if one is known.
     pub(super) fn order(&self, calls: &[super::Call]) -> Option<Vec<u32>> {
         let first = self.list.first().filter(|_| !self.is_late)?;
         Some(self.paths.order(first.path, calls))
@@ -245,17 +248,17 @@ impl Configurations {
         (self.list, self.paths) = (Vec::new(), Paths::default());
     }
 
-    /// Starts again from a known state, which the object had during an operation that has just returned; no
-    /// other operation that returned meanwhile may have changed it. The operations under way may have
-    /// happened before that, or not.
+    /// Restarts the check from a state that the object is known to have had during an operation that just returned.
+    /// No other operation that returned in the meantime may have changed the state. Pending operations may or may
+    /// not have already taken effect.
     pub(super) fn restart(&mut self, state: State) {
         let slots = vec![Slot::Free; self.pending.len()];
         self.list = vec![Configuration { state, slots, path: Paths::START, effect: Paths::START }];
         (self.paths, self.standing, self.is_late) = (Paths::default(), Standing::Fits, true);
     }
 
-    /// Handles a call. `copied` counts the parts of configurations that are copied; a call or a return may
-    /// copy `effort` parts before the check gives up.
+    /// Handles an invocation. `copied` accumulates the cost of copying configurations. The check gives up if a
+    /// single invocation or return costs more than `effort`.
     pub(super) fn called(&mut self, object: &mut Object, new: Pending, effort: u64, copied: &mut u64) {
         if self.standing == Standing::Lost
             && self.is_idle()
@@ -292,7 +295,7 @@ impl Configurations {
         self.paths.tidy(heads);
     }
 
-    /// Removes an operation under way that did not happen.
+    /// Removes a pending operation that was rejected and had no effect.
     pub(super) fn refused(&mut self, place: u32) {
         let Some(which) = self.pending.iter().position(|pending| pending.place == place) else { return };
         if self.standing != Standing::Fits {
@@ -308,7 +311,8 @@ impl Configurations {
         self.settle(which, found.list);
     }
 
-    /// Handles the return of an operation, with the same limit and count.
+    /// Handles the return of the operation at history index `place`, keeping only the candidates that explain
+    /// `response`. Adds the work to `copied`, and gives up if it exceeds `effort`.
     pub(super) fn returned(
         &mut self,
         object: &mut Object,
@@ -326,8 +330,8 @@ impl Configurations {
         let Pending { key, doing, .. } = self.pending[which];
         let observes = object.observes(doing, told);
         let mut found = Found::default();
-        // The configurations reached when other operations take effect first; in each of them this operation
-        // may be able to return.
+        // The configurations reached by applying other operations first. Any of them might explain this operation's
+        // response.
         let mut reached = Found::default();
         for configuration in before {
             if let Slot::Done(answer) = &configuration.slots[which] {
@@ -352,7 +356,7 @@ impl Configurations {
             let at = match &configuration.slots[which] {
                 Slot::Waits(seen) => {
                     let fits = seen.iter().filter(|(answer, _)| object.agrees(doing, told, *answer));
-                    // Prefers an answer that was known, because it adds no assumption about the state.
+                    // Prefer a response with a known value, because it adds no assumption about the state.
                     fits.min_by_key(|(answer, _)| Object::tells(*answer, told).is_some()).copied()
                 }
                 Slot::Free => object.says(doing, told).then_some((told, Place::After(Paths::START))),
@@ -375,9 +379,9 @@ impl Configurations {
             {
                 found.add(after.without(which));
             }
-            // If the operation only observes and its answer is explained, no other operation has to take
-            // effect yet. The same holds for a write that overlaps only other writes: nobody can see
-            // what they do before it.
+            // If the operation is read-only and its response is explained, no other operation has to take effect
+            // yet. The same holds for a write that overlaps only other writes, because no operation can observe
+            // their effects before it.
             let is_alone = || {
                 object.model().is_blind(doing)
                     && self.pending.iter().zip(&configuration.slots).all(|(pending, slot)| {

@@ -1,4 +1,4 @@
-//! A single value of a set, decided in log-linear time, however often it is added and removed.
+//! Checks the operations on one element of a set in log-linear time, however often the element is added and removed.
 //!
 //! Problem: every operation on a value shows whether the set contained it, and overlapping operations may
 //! have happened in many orders.
@@ -6,34 +6,35 @@
 //! Idea: the values do not influence each other, so each one is an object of its own, which is present or
 //! absent (locality, Herlihy and Wing 1990, §3.2). The events are processed in the order of time.
 //!
-//! - An operation that only finds the value present, or absent, takes effect as soon as this is so,
-//!   because it changes nothing.
-//! - An operation that adds or removes the value waits until some operation returns that needs the change.
-//!   This excludes no order: all that could have happened earlier can still happen then, because no waiting
-//!   operation has returned.
-//! - If several operations could make the change, the one that returns first makes it. In an order where
-//!   another one does, the two can be exchanged: both were called, and the other one returns later.
+//! - An operation that only observes the value as present or absent takes effect as soon as its observation is
+//!   true, because it changes nothing.
+//! - An operation that adds or removes the value is deferred until a returning operation needs the change. This
+//!   rules out no valid order, because no deferred operation has returned, so anything that could have happened
+//!   earlier can still happen then.
+//! - If several operations could make the change, the one that returns first is chosen. In any order that uses
+//!   another one, the two can be swapped, because both have been invoked and the other one returns later.
 //!
-//! So there is never a choice. If a change is needed and no operation can make it, there is no order.
+//! The algorithm therefore never backtracks. If a change is needed and no operation can make it, the history is not
+//! linearizable.
 
 use super::why::Why;
 use super::{Answer, Call, Doing};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The role of an operation for the value.
+/// How an operation affects or observes a set element.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
-    /// It makes the value present (true) or absent (false), and the value was not so before.
+    /// The operation adds an absent element (true) or removes a present one (false).
     Makes(bool),
-    /// It finds the value present (true) or absent (false).
+    /// The operation observes that the element is present (true) or absent (false).
     Finds(bool),
-    /// It never returned, and changes nothing.
+    /// The operation never returned and changes nothing.
     Nothing,
 }
 
 impl Role {
-    /// The role of a call; `None` if no set gives such an answer.
+    /// Classifies a call, or returns `None` if its response is impossible for a set.
     const fn of(call: &Call) -> Option<Self> {
         let told = match call.returned {
             None => None,
@@ -51,15 +52,15 @@ impl Role {
     }
 }
 
-/// The state of the value at a moment. In each pair of lists, the first is about its absence, the
-/// second about its presence.
+/// The current state of one set element. In each array, index 0 is for absence and index 1 is for presence.
 struct Element {
     is_there: bool,
-    /// The time of the last change.
+    /// The time at which the element was last added or removed.
     since: u64,
-    /// The operations that could make the change, the first return first.
+    /// The pending removes (index 0) and adds (index 1) of the element, as (return time, operation index), earliest
+    /// return first.
     makers: [BinaryHeap<Reverse<(u64, u32)>>; 2],
-    /// The operations that wait to find the value absent or present.
+    /// The indices of the operations that are waiting to observe the element as absent (index 0) or present (index 1).
     finders: [Vec<u32>; 2],
     order: Vec<u32>,
 }
@@ -74,7 +75,7 @@ impl Element {
         }
     }
 
-    /// Adds or removes the value; `None` if no operation can do it.
+    /// Adds the element if it is absent, and removes it otherwise. Returns `None` if no pending operation can do so.
     fn turn(&mut self, now: u64) -> Option<()> {
         let there = !self.is_there;
         let Reverse((_, place)) = self.makers[usize::from(there)].pop()?;
@@ -105,8 +106,8 @@ impl Element {
     }
 }
 
-/// An order of the operations on a single value, or the reason why there is none. No two of their events
-/// may be at the same time.
+/// Returns a linearization of the operations on one set element, or the reason why none exists. All of their events
+/// must have distinct times.
 pub(super) fn order(calls: &[Call], places: &[u32]) -> Result<Vec<u32>, Why> {
     let mut events = Vec::with_capacity(2 * places.len());
     for place in places {

@@ -1,5 +1,5 @@
-//! Explains a history that has no order: finds the first answer that no order allows, and a minimal set of
-//! operations that contradict each other.
+//! Explains why a history is not linearizable, by finding the first impossible response and a minimal set of
+//! conflicting operations.
 
 use super::guide::{Guide, Search};
 use super::part::{Found, Part, Spent};
@@ -8,23 +8,23 @@ use super::why::Why;
 use super::{Answer, Call, Doing, Model, Object};
 use std::collections::BTreeSet;
 
-/// The number of operations that may be examined to find few that contradict each other.
+/// The budget for minimising the set of conflicting operations, as a number of operations examined.
 pub(super) const SHRINKING: u64 = 1_000_000;
-/// The limits for explaining a wrong answer while a run goes on, which take a few ms.
+/// The budget for explaining a violation during a run, which corresponds to a few milliseconds.
 const BRIEFLY: Budget = Budget { looks: 100_000, words: 1 << 20 };
 
-/// The history of one key, for asking whether it has an order if some answers are ignored.
+/// Tests whether prefixes of one key's history are linearizable, optionally ignoring some responses.
 struct Question<'a> {
     object: &'a mut Object,
     calls: Vec<Call>,
-    /// The time of each return, and the operation, in the order of time.
+    /// The time and operation index of each return, in chronological order.
     returns: Vec<(u64, u32)>,
     spent: Spent,
 }
 
 impl Question<'_> {
-    /// Looks for an order of the history up to the return number `first`. If `counts` is given, only the
-    /// answers of these operations count.
+    /// Searches for a linearization of the history's first `first` returns. If `counts` is given, only the
+    /// responses of the operations that it selects are checked.
     fn ask(&mut self, first: usize, counts: Option<&[bool]>) -> Found {
         let returns = &self.returns[..first];
         let end = returns.last().map_or(0, |(at, _)| *at);
@@ -36,7 +36,7 @@ impl Question<'_> {
         }
         let places: Vec<u32> =
             (0..calls.len() as u32).filter(|place| calls[*place as usize].called <= end).collect();
-        // An operation that has returned but does not count may have happened any number of times.
+        // A completed operation whose response is ignored may have happened any number of times.
         let mut ended = vec![false; calls.len()];
         returns.iter().for_each(|(_, place)| ended[*place as usize] = !counts(*place));
         // Preparing the search takes longer than examining an operation.
@@ -60,7 +60,7 @@ impl Question<'_> {
             Guide::Pairs(pairs) => Search::Pairs(pairs),
         };
         self.spent.forget();
-        // A single question may use three quarters of the remaining budget.
+        // A single search may use a quarter of the remaining budget.
         let mut spent = self.spent;
         spent.budget.looks -= (spent.budget.looks.saturating_sub(spent.looks)) * 3 / 4;
         let found = search.search(&mut spent);
@@ -72,11 +72,11 @@ impl Question<'_> {
     }
 }
 
-/// The largest number of operations for which the contradicting ones are searched while a run goes on.
+/// The maximum number of operations that are searched for a conflicting set during a run.
 const MANY: usize = 2_000;
 
-/// Explains briefly why a key has no order: in a few ms, however long the history is, and without an order of
-/// the earlier operations.
+/// Explains why a key's history is not linearizable within a few milliseconds, regardless of its length. The result
+/// does not include a linearization of the earlier operations.
 pub(super) fn explained_briefly(
     object: &Object,
     calls: &[Call],
@@ -88,7 +88,7 @@ pub(super) fn explained_briefly(
     if places.len() <= MANY {
         return Some(explained(&mut object.clone(), calls, places, why, BRIEFLY, SHRINKING));
     }
-    // Without better knowledge, the operations that overlap the answer are named.
+    // As a fallback, report the operations that overlap the one with the impossible response.
     let (key, stuck) = (calls[why.stuck? as usize].key, why.stuck?);
     let Call { called, returned, .. } = calls[stuck as usize];
     let end = returned?.0;
@@ -100,8 +100,8 @@ pub(super) fn explained_briefly(
     Some(Failure { key, stuck, prefix: Vec::new(), unordered, is_exact: false })
 }
 
-/// Extends a set of operations on a register by the writes that their answers depend on. No other operations
-/// can explain these answers. `None` if this does not apply.
+/// Extends a set of register operations with the writes that their responses depend on. No other operations can
+/// explain these responses. Returns `None` if the model or the operations are not supported.
 fn relevant(object: &Object, calls: &[Call], places: &[u32], clash: &[u32]) -> Option<Vec<u32>> {
     if object.model() == Model::Once {
         return None;
@@ -137,8 +137,8 @@ fn relevant(object: &Object, calls: &[Call], places: &[u32], clash: &[u32]) -> O
     relevant.iter().any(|place| calls[*place as usize].returned.is_some()).then_some(relevant)
 }
 
-/// Explains why a key has no order. No two of its events may be at the same time. Of the budget, at most
-/// `shrinking` operations are examined to make the contradicting operations few.
+/// Explains why a key's history is not linearizable. All of its events must have distinct times. At most
+/// `shrinking` of the budget is spent on minimising the set of conflicting operations.
 pub(super) fn explained(
     object: &mut Object,
     all: &[Call],
@@ -180,14 +180,14 @@ pub(super) fn explained(
         && let Some(few) = relevant(question.object, all, places, clash)
     {
         let brief = explained(question.object, all, &few, why.clone(), BRIEFLY, SHRINKING);
-        // A clash may rest on others that show that an operation without an answer took effect.
+        // A conflict may depend on other operations that prove that an operation with no response took effect.
         if brief.is_exact {
             return Failure { prefix, ..brief };
         }
     }
     question.spent.budget.looks = budget.looks.min(question.spent.looks + shrinking);
     let mut unordered = if is_sure { unordered(&mut question, first, clash) } else { None };
-    // A brief explanation may have been given too few operations to contradict each other.
+    // A quick explanation may have been given a subset of the operations that contains no conflict.
     if is_sure && unordered.is_none() && budget != BRIEFLY {
         let mut all: Vec<u32> = question.returns[..first].iter().map(|(_, place)| *place).collect();
         all.sort_by_cached_key(|place| question.calls[*place as usize].called);
@@ -205,8 +205,8 @@ pub(super) fn explained(
     }
 }
 
-/// The length of the shortest prefix of returns that has no order, given that a prefix of length `good` has
-/// one and a prefix of length `bad` has none. Also returns whether this is certain.
+/// Returns the length of the shortest non-linearizable prefix of the returns, and whether that length is certain.
+/// The prefix of length `good` must be linearizable, and the prefix of length `bad` must not be.
 fn first_wrong(question: &mut Question<'_>, mut good: usize, mut bad: usize) -> (usize, bool) {
     let mut step = 1;
     while good + 1 < bad {
@@ -220,7 +220,7 @@ fn first_wrong(question: &mut Question<'_>, mut good: usize, mut bad: usize) -> 
     (bad, true)
 }
 
-/// The operations that overlap the last return of a prefix.
+/// Returns the operations that overlap the last operation to return in a prefix.
 fn overlapping(question: &Question<'_>, first: usize) -> Vec<u32> {
     let (end, stuck) = question.returns[first - 1];
     let begin = question.calls[stuck as usize].called;
@@ -232,12 +232,13 @@ fn overlapping(question: &Question<'_>, first: usize) -> Vec<u32> {
     places
 }
 
-/// Given a prefix of returns that no order explains, finds its last return and a minimal set of operations
-/// that already contradict each other, whenever and however often the others happened. If `among` is given,
-/// only these operations are tried first. `None` if the search takes too long.
+/// Finds a minimal set of conflicting operations in a non-linearizable prefix, including the last operation to
+/// return. They conflict no matter when or how often the other operations happened. The operations in `among`, if
+/// given, are tried first. Returns `None` if the search exceeds its budget.
 fn unordered(question: &mut Question<'_>, first: usize, among: Option<Vec<u32>>) -> Option<Vec<u32>> {
     let stuck = question.returns[first - 1].1;
-    // The other operations, the latest call first, because those that are close in time explain most.
+    // Sort the other operations by latest invocation first, because those closest in time give the clearest
+    // explanation.
     let is_there = |place: &u32| among.as_ref().is_none_or(|among| among.contains(place));
     let mut others: Vec<u32> =
         question.returns[..first - 1].iter().map(|(_, place)| *place).filter(is_there).collect();
@@ -246,7 +247,7 @@ fn unordered(question: &mut Question<'_>, first: usize, among: Option<Vec<u32>>)
     others.reverse();
     let mut counts = vec![false; question.calls.len()];
     counts[stuck as usize] = true;
-    // The operations kept so far have no order together with the first `end` of the others.
+    // Invariant: the operations kept so far, together with the first `end` of the others, are not linearizable.
     let mut end = others.len();
     let mut excludes = |counts: &[bool], latest: usize| {
         if question.spent.looks > question.spent.budget.looks {
@@ -266,13 +267,13 @@ fn unordered(question: &mut Question<'_>, first: usize, among: Option<Vec<u32>>)
         return if contradicts { unordered(question, first, None) } else { None };
     }
     while end > 0 && !excludes(&counts, 0)? {
-        // Tries the nearest operations first, because they explain most.
+        // Try the nearest operations first, because they give the clearest explanation.
         let (mut too_few, mut step) = (0, 1);
         while too_few + 1 < end {
             let next = too_few + step.min((end - too_few) / 2);
             if excludes(&counts, next)? { end = next } else { (too_few, step) = (next, step * 2) }
         }
-        // Without this operation there is an order, so it is needed.
+        // The conflict disappears without this operation, so keep it.
         end -= 1;
         counts[others[end] as usize] = true;
     }

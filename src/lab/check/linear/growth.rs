@@ -1,48 +1,50 @@
-//! What the reads of a text that is appended to say about the states of a search.
+//! Uses the results of reads to prune the search for a register that supports string appends.
 //!
-//! Problem: every order of overlapping appends gives another text, so a search never meets a state again.
+//! Problem: each order of overlapping appends produces a different string, so the search never revisits a state and
+//! memoisation does not help.
 //!
-//! Idea: a text that no read begins with cannot be seen before it is overwritten, so all such texts are one
-//! state, [`UNREAD`]. And a text must be able to become what the next reads found: by growing, or by a write
-//! that is still to come.
+//! Idea: a string that is not a prefix of any read result is never observed before it is overwritten, so all such
+//! strings are merged into one state, [`UNOBSERVED_STATE`]. A state is also pruned if neither appends nor a
+//! remaining write can turn it into the results of the next reads.
 
 use super::part::Happened;
 use super::{Answer, Call, Datum, Doing, Object, State};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-/// Stands for every text that no read begins with.
+/// The state that represents every string that is not a prefix of any read result.
 pub(super) const UNREAD: State = State(u32::MAX - 2);
 
-/// The number of bytes that are compared in the time in which a search examines an operation.
+/// The number of string bytes whose comparison costs one unit of the linearizability search's budget. One unit is
+/// the cost of examining one operation.
 const BYTES: usize = 64;
 
-/// A read with a known answer.
+/// A read with a known result.
 struct Read {
-    /// Its number among the returned operations.
+    /// The read's index among the completed operations.
     number: u32,
     returned: u64,
     text: String,
 }
 
-/// A write of a whole text.
+/// A write that replaces the whole string.
 struct Write {
-    /// Its number among the returned operations; `None` if it never returned.
+    /// The write's index among the completed operations, or `None` if it never returned.
     number: Option<u32>,
     called: u64,
     text: String,
 }
 
-/// The reads and writes of one key.
+/// The reads and writes of one key, used to prune search states.
 pub(super) struct Growth {
-    /// In the order of their returns.
+    /// The reads, in the order in which they returned.
     reads: Vec<Read>,
     writes: Vec<Write>,
     /// The texts that were read, each with its index in `reads`.
     texts: BTreeMap<Box<str>, u32>,
-    /// For the appended values that were asked about, 1 if some read contains them and 0 if none does.
+    /// A cache that maps an appended value to 1 if some read result contains it, and to 0 otherwise.
     seen: BTreeMap<Datum, u32>,
-    /// The work since it was last taken, in operations examined.
+    /// The work that has not yet been charged to the search's budget, in operations examined.
     pub(super) looks: u64,
 }
 
@@ -51,8 +53,9 @@ fn text(object: &Object, value: Datum) -> String {
 }
 
 impl Growth {
-    /// `None` unless the operations are appends, reads and writes. `returned` has the number and the index in
-    /// `calls` of each operation that returned, in the order of the returns.
+    /// Creates a pruner, or returns `None` unless the operations include an append and are all appends, reads or
+    /// writes. For each completed operation, in order of return, `returned` yields its index among the completed
+    /// operations and its index in `calls`.
     pub(super) fn new(
         object: &Object,
         calls: &[Call],
@@ -82,8 +85,9 @@ impl Growth {
         Some(Self { reads, writes, texts, seen: BTreeMap::new(), looks: 0 })
     }
 
-    /// The state that a search continues with after an operation has left `state`; `None` if one of the next
-    /// reads can then not get its answer. All operations that return before `now` have happened.
+    /// Returns the state from which the search should continue after an operation produces `state`, or `None` if
+    /// `state` makes the result of an upcoming read impossible. All operations that return before `now` must
+    /// already be linearized.
     pub(super) fn after(
         &mut self,
         object: &Object,
@@ -91,7 +95,7 @@ impl Growth {
         now: u64,
         happened: &Happened,
     ) -> Option<State> {
-        /// The number of reads to look ahead.
+        /// The number of upcoming reads whose results a search state is checked against.
         const AHEAD: usize = 8;
         let held = (state != UNREAD).then(|| text(object, Datum(state.0))).filter(|held| self.is_begun(held));
         self.looks += held.as_ref().map_or(0, |held| held.len() / BYTES) as u64;
@@ -112,13 +116,14 @@ impl Growth {
         Some(if held.is_some() { state } else { UNREAD })
     }
 
-    /// Whether some read begins with a text.
+    /// Returns whether `text` is a prefix of some read result.
     fn is_begun(&self, text: &str) -> bool {
         let mut later = self.texts.range::<str, _>((Bound::Included(text), Bound::Unbounded));
         later.next().is_some_and(|(read, _)| read.starts_with(text))
     }
 
-    /// Whether no read contains a value. An append of it can then as well happen while the text is [`UNREAD`].
+    /// Returns whether no read result contains `value`. If so, appending it can safely be linearized while the
+    /// state is [`UNOBSERVED_STATE`].
     pub(super) fn is_unseen(&mut self, object: &Object, value: Datum) -> bool {
         if let Some(seen) = self.seen.get(&value) {
             return *seen == 0;

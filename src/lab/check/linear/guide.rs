@@ -1,6 +1,5 @@
-//! The knowledge about a history before any order is tried: an order, the certainty that there is
-//! none, or at least a good sequence in which to try the operations. It is complete if all values in
-//! the history are distinct.
+//! Analyses a history before searching it. The result is a linearization, a proof that none exists, or a hint about
+//! which operations to try first. No search is needed if all values in the history are distinct.
 
 use super::items::Items;
 use super::pairs::Pairs;
@@ -11,19 +10,20 @@ use super::{Call, Datum, Doing, Model, Object, elements, lines, nested};
 use crate::model::late::{Functions, Late};
 use std::collections::BTreeMap;
 
-/// The knowledge about the operations on one key.
+/// The result of analysing the operations on one key before searching.
 pub(super) enum Guide {
-    /// An order that explains all answers.
+    /// An order of the operations that explains all responses.
     Order(Vec<u32>),
-    /// There is no order.
+    /// No order of the operations explains all responses.
     Never(Why),
-    /// The rank of each operation, if known: those with a low one are tried first.
+    /// The history needs a backtracking search. The optional map gives a rank for each operation index, and lower
+    /// ranks are tried first.
     Ranks(Option<BTreeMap<u32, u32>>),
-    /// An order of pairs has to be searched for.
+    /// A search over the order of a queue's put and take pairs is needed.
     Pairs(Box<Pairs>),
 }
 
-/// A search for an order of operations, or of pairs of them.
+/// A search for a valid order, either of individual operations or of put and take pairs.
 pub(super) enum Search {
     Part(Box<Part>),
     Pairs(Box<Pairs>),
@@ -40,7 +40,7 @@ impl Search {
         }
     }
 
-    /// The number of first returns that are known to be explained together, if there is no order.
+    /// After a failed search, returns how many of the history's first responses are known to be linearizable.
     pub(super) const fn deepest(&self) -> u32 {
         match self {
             Self::Part(part) => part.deepest(),
@@ -48,7 +48,7 @@ impl Search {
         }
     }
 
-    /// The object, if the search has borrowed it.
+    /// Returns the model of the shared object being checked, if the search took ownership of it.
     pub(super) fn into_object(self) -> Option<Object> {
         match self {
             Self::Part(part) => Some(part.into_object()),
@@ -67,7 +67,7 @@ impl From<NoOrder> for Guide {
 }
 
 impl Guide {
-    /// Examines the operations at some indices of `calls`. No two of their events may be at the same time.
+    /// Analyses the operations at the given indices of `calls`. All of their events must have distinct times.
     pub(super) fn new(object: &Object, calls: &[Call], places: &[u32]) -> Self {
         let model = object.model();
         if !matches!(model, Model::Queue | Model::Stack | Model::Set) {
@@ -77,7 +77,8 @@ impl Guide {
     }
 }
 
-/// The guides for queues, stacks and sets, which no built-in protocol offers.
+/// The fast checks for queues, stacks and sets. They are loaded lazily, because no built-in protocol provides these
+/// objects.
 struct Collections {
     guide: fn(Model, &[Call], &[u32]) -> Guide,
     search: fn(&mut Pairs, &mut Spent) -> Found,
@@ -89,7 +90,8 @@ impl Functions for Collections {
 
 static COLLECTIONS: Late<Collections> = Late::empty();
 
-/// Makes the fast checks of queues, stacks and sets available in a page that is split into parts.
+/// Registers the fast checks for queues, stacks and sets. This is needed when the wasm is split into lazily loaded
+/// parts.
 #[doc(hidden)]
 pub fn fill() {
     COLLECTIONS.fill();
@@ -112,7 +114,7 @@ fn collection(model: Model, calls: &[Call], places: &[u32]) -> Guide {
     }
 }
 
-/// The value of a set that an operation concerns.
+/// Returns the set element that an operation refers to, or `None` if it is not a set operation.
 pub(super) const fn element(doing: Doing) -> Option<Datum> {
     if let Doing::Add(value) | Doing::Remove(value) | Doing::Has(value) = doing { Some(value) } else { None }
 }

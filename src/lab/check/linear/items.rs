@@ -1,27 +1,28 @@
-//! The values that were put into a queue or on a stack, and taken from it. If they are all distinct, it is
-//! known which operations belong together.
+//! Matches each value put into a queue or stack with the operation that took it out. This requires all values to be
+//! distinct.
 
 use super::why::{NoOrder, Why};
 use super::{Answer, Call, Datum, Doing};
 use std::collections::BTreeMap;
 
-/// A value, with the time spans in which it was put there and taken, each from the earliest to the
-/// latest possible moment.
+/// A value in a queue or stack, with the earliest and latest times at which it could have been put in and taken out.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Item {
-    /// The latest moment is the return of the put, or the return of the take if that is earlier.
+    /// When the put could have taken effect. The interval ends when the put returns, or when the take returns if
+    /// that is earlier.
     pub(super) put: (u64, u64),
-    /// The earliest moment is the call of the take, or the call of the put if that is later; [`NEVER`] if
-    /// nobody takes the value.
+    /// When the take could have taken effect. The interval starts once both the take and the put have been invoked.
+    /// It is [`NEVER`] if the value is never taken.
     pub(super) taken: (u64, u64),
-    /// The operation that puts the value there, and the one that takes it.
+    /// The indices of the operations that put and take the value.
     pub(super) places: (u32, Option<u32>),
 }
 
 pub(super) const NEVER: u64 = u64::MAX;
 
 impl Item {
-    /// Lets an operation that never returned take the value.
+    /// Records that this value was removed by a take operation that never returned, given as its invocation time
+    /// and index.
     pub(super) fn take(&mut self, (called, place): (u64, u32)) {
         self.taken = (called.max(self.put.0), NEVER);
         self.places.1 = Some(place);
@@ -33,17 +34,18 @@ impl Item {
 pub(super) struct Items {
     /// The values that were returned by a take.
     pub(super) taken: Vec<Item>,
-    /// The values that were certainly put there and returned by no take, by the returns of their puts.
+    /// The values that were definitely put in but that no take returned, sorted by the return time of the put.
     pub(super) left: Vec<Item>,
-    /// The takes that found nothing: the call, the return and the index of each.
+    /// The invocation time, return time and index of each take that found the collection empty.
     pub(super) empty: Vec<(u64, u64, u32)>,
-    /// The takes that never returned. They may have taken values that are left.
+    /// The invocation time and index of each take operation that never returned. These takes may have removed some
+    /// of the remaining items.
     pub(super) takers: Vec<(u64, u32)>,
 }
 
 impl Items {
-    /// Examines the operations at some indices. Returns an error with what is known if values are repeated or
-    /// the answers are wrong.
+    /// Matches the puts and takes at the given indices of `calls`. Returns an error if values are repeated, or if a
+    /// response is unknown or impossible.
     pub(super) fn new(calls: &[Call], places: &[u32]) -> Result<Self, NoOrder> {
         let (mut found, mut items, mut taken) = (Self::default(), BTreeMap::<_, Item>::new(), Vec::new());
         let mut is_repeated = false;
@@ -90,18 +92,17 @@ impl Items {
         Ok(Self { taken, left, ..found })
     }
 
-    /// For each take that found nothing, a moment at which it can have happened, in the order of time. `None`
-    /// if there was always a value.
+    /// Returns a possible linearization point for each take that found the collection empty, in chronological
+    /// order. Returns `None` if the collection was non-empty throughout one of these takes.
     ///
-    /// The values that are left disappear as early as takes without a return can have taken them,
-    /// the first value first.
+    /// Remaining items are assumed to be removed by pending takes as early as possible, oldest item first.
     pub(super) fn seen_empty(&self) -> Option<Vec<(u64, u32)>> {
         let takers = self.takers.iter().map(|(called, _)| *called).chain(std::iter::repeat(NEVER));
         let left = self.left.iter().zip(takers).map(|(item, called)| (item.put.1, called));
         let taken = self.taken.iter().map(|item| (item.put.1, item.taken.0));
         let mut there: Vec<(u64, u64)> = taken.chain(left).filter(|(from, until)| from < until).collect();
         there.sort_unstable();
-        // The time spans in which there is always a value.
+        // The intervals during which the collection is definitely non-empty.
         let mut full: Vec<(u64, u64)> = Vec::new();
         for (from, until) in there {
             match full.last_mut() {

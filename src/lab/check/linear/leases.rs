@@ -1,10 +1,10 @@
 //! Locks with leases and fencing tokens.
 //!
-//! The end of a lease is not visible in a history: the lock looks as before, but the next client that asks
-//! may get it. These rules are certain: a grant to another client, or after a release, has the next token. A
-//! holder that asks again gets the same token or the next one. A free lock is never
-//! refused. Only the holder can release the lock, with its token. In
-//! [`Model::Fenced`](super::Model::Fenced), leases do not end.
+//! A lease's expiry is not visible in a history, except that the next client to request the lock may get it. The
+//! following rules always hold. A grant to another client, or after a release, has the next token. A holder that
+//! requests the lock again gets the same token or the next one. A request for a free lock is never rejected. Only
+//! the holder can release the lock, using its token. In [`Model::Fenced`](super::Model::Fenced), leases never
+//! expire.
 
 use super::shapes::{Shape, held};
 use super::{Answer, Datum, Doing};
@@ -22,12 +22,12 @@ const OWNER: u32 = 1;
 const HELD: u32 = 2;
 
 impl Lease {
-    /// A lock that was just granted.
+    /// Returns the state of a lock that has just been granted to `owner`.
     pub(super) const fn granted(token: u32, owner: u32) -> Self {
         Self { token, owner: Some(owner), is_held: true }
     }
 
-    /// The lock that a shape encodes; the empty shape is a lock that was never granted.
+    /// Decodes a lock from key-value pairs. An empty list represents a lock that was never granted.
     pub(super) fn of(shape: &[(u32, u64)]) -> Self {
         Self {
             token: held(shape, TOKEN).unwrap_or_default() as u32,
@@ -36,7 +36,7 @@ impl Lease {
         }
     }
 
-    /// The shape that encodes the lock.
+    /// Encodes the lock as key-value pairs.
     pub(super) fn shape(self) -> Shape {
         let owner = self.owner.map(|owner| (OWNER, owner.into()));
         let ends = [(TOKEN, self.token.into()), (HELD, self.is_held.into())];
@@ -47,8 +47,8 @@ impl Lease {
         self.is_held && self.owner == Some(process)
     }
 
-    /// The lock after an operation, and the answer. A lock is granted whenever this is possible; `expires`
-    /// says whether a held lease may be over.
+    /// Applies an operation and returns the new state and the response. The lock is granted whenever possible.
+    /// `expires` is whether the current holder's lease may have expired.
     pub(super) fn apply(self, process: u32, doing: Doing, expires: bool) -> (Self, Answer) {
         if doing == Doing::Acquire && (expires || !self.is_held || self.is_of(process)) {
             let token = self.token.saturating_add(1);
@@ -60,8 +60,8 @@ impl Lease {
         (self, Answer::Differs)
     }
 
-    /// The answers that an operation may get while the lock stays the same. If a client has two requests
-    /// under way, they may be handled in either order, and the late one is refused.
+    /// Returns the responses that an operation could receive without changing the lock. If a client has two pending
+    /// requests, they may be handled in either order, and the late one is rejected.
     pub(super) fn seen(self, process: u32, doing: Doing) -> [Option<Answer>; 2] {
         let is_own = self.is_of(process);
         if doing == Doing::Acquire {

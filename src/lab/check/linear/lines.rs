@@ -1,4 +1,4 @@
-//! A queue whose values are all distinct, decided in log-linear time.
+//! Checks the history of a queue in log-linear time, provided that all of its values are distinct.
 //!
 //! Problem: the order of overlapping operations is unknown, and there are too many orders to try.
 //!
@@ -7,30 +7,30 @@
 //! because a value that can be the first can be removed from the history (Lee and Mathur, *Efficient
 //! Decrease-and-Conquer Linearizability Monitoring*, 2024).
 //!
-//! - Whenever a take finds the queue empty, each value has either left it or not entered it yet. These
-//!   moments cut the history into *stretches*, and each value enters and leaves within one stretch. If a
-//!   value fits into two stretches, the later one is as good: the value can enter and leave at once there.
-//! - Within a stretch, a value can be the first if no other value was certainly put in, or taken out, before
-//!   it. If an order has such a value later, the value can be moved to the front.
-//! - A take that never returned may have taken a value that no other take returned. This is assumed only if
-//!   no other value can be the first, because then one of these values must go. They are taken in the order
-//!   in which they were put in, so the first call takes the first value. If two of them can be the first, the
-//!   one that must have been put in earlier goes, because the two could be exchanged.
+//! - Whenever a take finds the queue empty, each value has either left the queue or not yet entered it. These times
+//!   divide the history into *segments*, and each value enters and leaves within one segment. If a value fits into
+//!   two segments, the later one can be used, because the value can enter and immediately leave there.
+//! - Within a segment, a value can go first if no other value was definitely put in or taken out before it. In any
+//!   valid order, such a value can be moved to the front.
+//! - A take that never returned may have removed a value that no other take returned. This is only assumed if no
+//!   other value can go first, because one of these values must then be removed. They are removed in insertion
+//!   order, so the earliest take removes the first value. If two of them can go first, the one whose put must
+//!   finish earlier is chosen, because the two could be swapped.
 
 use super::items::{Item, Items, NEVER};
 use std::collections::BTreeSet;
 use std::iter::Peekable;
 use std::vec::IntoIter;
 
-/// An order of all operations on a queue, if there is one.
+/// Returns a linearization of all operations on a queue, if one exists.
 pub(super) fn order(items: Items) -> Option<Vec<u32>> {
     let seen = items.seen_empty()?;
     let mut stretches = vec![Vec::new(); seen.len() + 1];
     for item in items.taken.into_iter().chain(items.left) {
         stretches[seen.partition_point(|(at, _)| *at < item.put.1)].push(item);
     }
-    // The time at which each operation takes effect, as early as possible. At the same time, those before the
-    // queue was empty come first.
+    // The earliest time at which each operation can take effect. In a tie, operations from the segment before an
+    // empty take come first.
     let mut steps: Vec<_> =
         (0..).zip(&seen).map(|(turn, (at, place))| (*at, 2 * turn + 1, false, 0, *place)).collect();
     let mut takers = items.takers.into_iter().peekable();
@@ -48,10 +48,10 @@ pub(super) fn order(items: Items) -> Option<Vec<u32>> {
     Some(steps.into_iter().map(|(.., place)| place).collect())
 }
 
-/// Reads one of the moments of an item.
+/// A function that returns the start or end of the time interval in which a queue item was put in or taken out.
 type Moment = fn(&Item) -> u64;
 
-/// The items sorted by the first moment at which they can be put in (or taken out), and by the last one.
+/// Iterates over the items' put intervals or take intervals, sorted both by start time and by end time.
 struct Side {
     from: Moment,
     until: Moment,
@@ -69,20 +69,21 @@ impl Side {
         Self { from, until, by_start: by(from), by_end: by(until) }
     }
 
-    /// The latest moment for the next item.
+    /// Returns the earliest end time among the items that have not been ordered yet.
     fn limit(&mut self, items: &[Item], is_done: &[bool]) -> u64 {
         while self.by_end.next_if(|item| is_done[*item]).is_some() {}
         self.by_end.peek().map_or(NEVER, |item| (self.until)(&items[*item]))
     }
 
-    /// The next item that can happen by `limit`. Each item is returned once.
+    /// Returns the index of the next queue item whose time interval starts at or before `limit`. Each item is
+    /// returned only once.
     fn open(&mut self, items: &[Item], limit: u64) -> Option<usize> {
         self.by_start.next_if(|item| (self.from)(&items[*item]) <= limit)
     }
 }
 
-/// Orders the items such that none is certainly put in or taken out before an earlier one, and all are gone
-/// by `end`. Takes that never returned are used where they are needed.
+/// Orders the items so that no item is definitely put in or taken out before a preceding item, and all are removed
+/// by `end`. Takes that never returned are assigned to items where necessary.
 fn lined_up(
     mut items: Vec<Item>,
     end: u64,
@@ -91,7 +92,7 @@ fn lined_up(
     let mut puts = Side::new(&items, |item| item.put.0, |item| item.put.1);
     let mut takes = Side::new(&items, |item| item.taken.0, |item| item.taken.1);
     let (mut sides, mut is_done) = (vec![0; items.len()], vec![false; items.len()]);
-    // The items that can be the first, and those that could be if a take without a return took them.
+    // The items that can go first, and the items that could go first if a pending take removed them.
     let (mut ready, mut left) = (BTreeSet::new(), BTreeSet::new());
     let (mut opened, mut order) = (Vec::new(), Vec::with_capacity(items.len()));
     while order.len() < items.len() {

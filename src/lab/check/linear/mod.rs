@@ -4,16 +4,17 @@
 //! Problem: overlapping operations may have happened in many orders. A check must find an order that explains
 //! every answer, or prove that there is none. This problem is NP-complete.
 //!
-//! Idea: [`check`] takes a complete history, key by key, and tries orders depth first, with Wing and Gong's
-//! search and Lowe's memory of configurations (the operations that have happened, and the state they left).
-//! If all values are distinct, nothing has to be tried: registers (`zones`), queues (`lines`) and stacks
-//! (`nested`) are then decided in log-linear time. Sets (`elements`) always are. For a queue with equal
-//! values, only the order of pairs is searched (`pairs`). Where a search runs out, the later operations are
-//! still checked (`stretches`), so that only some of them are undecided. [`Lineariser`] receives calls and
-//! returns one by one and keeps all possible configurations, so that it has a verdict at each moment of a run.
+//! Idea: [`check`] processes a complete history key by key. It tries orders depth first, using Wing and Gong's
+//! search and Lowe's cache of configurations (the set of linearized operations and the resulting state). If all
+//! values are distinct, registers (`zones`), queues (`queue_order`) and stacks (`stack_order`) are checked in
+//! log-linear time without a search. Sets (`elements`) never need a search. For a queue with duplicate values, only
+//! the order of put and take pairs is searched (`pairs`). If a search exhausts its budget, the later operations are
+//! still checked (`segments`), so that only part of the history is inconclusive. [`Lineariser`] receives
+//! invocations and returns one by one and tracks all possible configurations, so it has a verdict at every point of
+//! a run.
 //!
-//! Invariants: an order in a verdict explains all answers. If the verdict is negative, there is no order. If
-//! neither was established within the budget, the verdict is [`Verdict::Undecided`].
+//! Invariants: an order in a verdict explains all responses, and a negative verdict means that no such order
+//! exists. If neither can be established within the budget, the verdict is [`Verdict::Undecided`].
 //!
 //! References: Herlihy, Wing, *Linearizability* (1990); Wing, Gong, *Testing and Verifying Concurrent
 //! Objects* (1993); Lowe, *Testing for Linearizability* (2017); Horn, Kroening, *Faster
@@ -62,13 +63,13 @@ pub use words::{Names, deed};
 
 use crate::model::TreeOp;
 
-// The first capacities of the lists that grow with every operation. They differ, so that the lists of a long run are not
-// all copied in the same event, which would stop a page.
+// The initial capacities of the vectors that grow with every operation. They differ so that the vectors of a long
+// run are not all reallocated in the same event, which would freeze the page.
 const DEEDS: usize = 5;
 const CALLS: usize = 6;
 const CLUSTERS: usize = 7;
 
-/// A value as a number: the number of a text in an object's [`Texts`], or just a number.
+/// A value in a history. It is either a plain number or the ID of a string in an object's [`Texts`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Datum(pub u32);
 
@@ -91,7 +92,7 @@ pub enum Doing {
         /// The new value.
         value: Datum,
     },
-    /// Appends a text to the one that a register holds.
+    /// Appends a string to the register's contents.
     Append(Datum),
     /// Puts a value at the end of a queue, or on top of a stack.
     Put(Datum),
@@ -113,14 +114,14 @@ pub enum Doing {
     Both {
         /// The second register; the first one is the key of the call.
         other: u32,
-        /// The new value of both.
+        /// The value that is written to both registers.
         value: Datum,
     },
-    /// Reads or changes a tree of names.
+    /// Reads or changes a file system tree.
     Tree(TreeOp),
 }
 
-/// The answer to an operation.
+/// The response to an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
     /// The operation succeeded. For [`Doing::Has`], the set has the value; for a read or a
@@ -128,14 +129,13 @@ pub enum Answer {
     Done,
     /// The value that was read, taken or decided.
     Value(Datum),
-    /// The operation changed nothing: a compare-and-set found another value; the lock was held, or
-    /// not held by this process; the set already had the value, or did not have it; or the tree
-    /// did not allow the change.
+    /// The operation failed and changed nothing. For example, a compare-and-set found another value, a lock was
+    /// unavailable or not held by this process, a set already contained or did not contain the value, or the tree
+    /// rejected the change.
     Differs,
-    /// A refusal by a lock, for which the reason may also be that a later request of the same process was
-    /// handled first.
+    /// A lock operation was rejected, possibly because a later request from the same process was handled first.
     Late,
-    /// The names in a directory, one bit each; bit 0 is the first name.
+    /// The names in a directory as a bit mask, in which bit 0 is the first name.
     Names(u16),
 }
 
@@ -144,15 +144,15 @@ pub enum Answer {
 pub struct Call {
     /// The process that made the call.
     pub process: u32,
-    /// The key; for an operation on two registers, the first one.
+    /// The key that the operation accesses, or the first key if it accesses two registers.
     pub key: u32,
-    /// The operation.
+    /// The kind of operation that was invoked, with its arguments.
     pub doing: Doing,
     /// The time of the call, in any unit.
     pub called: u64,
-    /// The time of the return, and the answer. `None` if the operation never returned: it may take effect at
-    /// any time after the call, or not at all. An operation comes before another one if it returned before
-    /// the other was called. If the return and the call are at the same time, the two overlap, unless both
-    /// are of the same process and it has nothing else under way.
+    /// The return time and the response, or `None` if the operation never returned, in which case it may take
+    /// effect at any time after its invocation or not at all. An operation precedes another if it returned before
+    /// the other was invoked. If the two times are equal, the operations overlap, unless both belong to the same
+    /// process and that process has no other pending operation.
     pub returned: Option<(u64, Answer)>,
 }

@@ -1,23 +1,23 @@
-//! The order of events that happen at the same time.
+//! Sorts invocations and returns, and breaks ties between simultaneous events.
 //!
-//! Calls come before returns then, so that the operations overlap. There is one exception: if a process has a
-//! single operation under way, which returns at that time, its next call comes after the return.
+//! In a tie, invocations come before returns, so that the operations overlap. The exception is a process whose only
+//! pending operation returns at that time. Its next invocation comes after that return.
 
 use std::collections::BTreeMap;
 
-/// A call or a return.
+/// The invocation or the return of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The time of the event.
     pub at: u64,
-    /// The operation, by its index.
+    /// The index in the history of the operation that is invoked or returns.
     pub place: u32,
-    /// Whether it is the return of the operation.
+    /// Whether the event is a return rather than an invocation.
     pub is_return: bool,
 }
 
-/// The events of operations in order. Each operation is given by its process, its call time and its return
-/// time. Calls at the same time keep the order in which they are given.
+/// Returns the events of `operations` in chronological order. Each operation is given as its process, invocation
+/// time and return time. Simultaneous invocations keep their input order.
 pub fn in_order(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
     let mut calls: Vec<u32> = (0..operations.len() as u32).collect();
     calls.sort_by_cached_key(|place| operations[*place as usize].1);
@@ -31,7 +31,7 @@ pub fn in_order(operations: &[(u32, u64, Option<u64>)]) -> Vec<Event> {
     let mut returns = returns.into_iter().peekable();
     let mut events = Vec::with_capacity(operations.len() * 2);
     let mut has_returned = vec![false; operations.len()];
-    // For each process, its operations under way, except those that never return.
+    // The pending operations of each process, excluding those that never return.
     let mut open: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
     for place in calls {
         let (process, called, returned) = operations[place as usize];

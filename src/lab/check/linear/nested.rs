@@ -1,34 +1,34 @@
-//! A stack whose values are all distinct, decided in log-linear time.
+//! Checks the history of a stack in log-linear time, provided that all of its values are distinct.
 //!
-//! Problem: the same as for a [queue](super::lines), but the values have no single order, because the top
-//! value hides the others.
+//! Problem: as with a [queue](super::queue_order), there are too many orders to try. However, the values have no
+//! single order, because the top value hides the others.
 //!
-//! Idea: each value is on the stack for a period, and of two such periods, one contains the other or they
-//! do not overlap. So the history is taken apart from the bottom up, value by value (Lee and Mathur,
-//! *Efficient Decrease-and-Conquer Linearizability Monitoring*, 2024; Abdulla and others, *Efficient
-//! Linearizability Monitoring*, 2025).
+//! Idea: each value is on the stack for an interval, and any two such intervals are either nested or disjoint. The
+//! history can therefore be decomposed from the bottom of the stack up, value by value (Lee and Mathur, *Efficient
+//! Decrease-and-Conquer Linearizability Monitoring*, 2024; Abdulla et al., *Efficient Linearizability Monitoring*,
+//! 2025).
 //!
 //! - A value is *certainly* on the stack from the return of its push to the call of its pop. A value for
 //!   which this period is empty can be pushed and popped at once, whatever else is on the stack, so it
 //!   imposes no restriction.
-//! - At a moment when no value is certainly on the stack, the stack may as well be empty: each value on it
-//!   can instead be pushed later or popped earlier. These moments cut the history into *stretches*.
-//! - Within a stretch the stack is never empty, so one value is at the bottom all the time. Its push was
-//!   called before any push of the stretch returned, and its pop returns after every pop of the stretch was
-//!   called. Every value with this property can be the bottom: given an order of the others, it can be pushed
-//!   just before them and popped just after them. Without it, the stretch falls apart into smaller ones. If
-//!   no value has the property, there is no order.
+//! - Whenever no value is certainly on the stack, the stack can be assumed to be empty, because each value on it
+//!   could instead be pushed later or popped earlier. These times divide the history into *segments*.
+//! - Within a segment, the stack is never empty, so one value stays at the bottom throughout. Its push was invoked
+//!   before any push in the segment returned, and its pop returns after every pop in the segment was invoked. Any
+//!   value with this property can be the bottom, because it can be pushed just before the others and popped just
+//!   after them. Removing it splits the segment into smaller ones. If no value has this property, the history is
+//!   not linearizable.
 //!
 //! A pop that never returned may have taken a value that no other pop returned:
 //!
-//! - Such a value must be gone if its push lies within a stretch of the other values: at the latest when the
-//!   pop of the bottom value returns. Therefore the value that stays longest is chosen as the bottom. If a
-//!   pop finds the stack empty after the push returned, the value must be gone by then.
-//! - A value that need not be gone stays. The others are popped in the order of their deadlines, by the pops
-//!   in the order of their calls.
+//! - Such a value must be popped if its push lies within a segment of the other values, at the latest when the pop
+//!   of the bottom value returns. The value that stays longest is therefore chosen as the bottom. If a pop finds
+//!   the stack empty after the push returned, the value must be popped by then.
+//! - A value with no such deadline stays on the stack. The others are assigned in deadline order to the pending
+//!   pops, in invocation order.
 //!
-//! What is left out: the moments at which the stack was empty can influence which pop took which value, and
-//! only the earliest such moments are tried. If they do not fit, a search for an order follows.
+//! Limitation: the times at which the stack was empty can affect which pop took which value, but only the earliest
+//! possible times are tried. If they fail, the checker falls back to a search.
 
 use super::items::{Item, Items, NEVER};
 use super::rows::{Covers, Greatest};
@@ -39,7 +39,7 @@ use std::ops::Range;
 use std::slice::Iter;
 use std::vec::IntoIter;
 
-/// An order of the operations on a stack.
+/// Returns a linearization of the operations on a stack, or an error if none exists or a search is needed.
 pub(super) fn order(mut items: Items) -> Result<Vec<u32>, NoOrder> {
     let never = || Err(NoOrder::Never(Why::default()));
     let Some(seen) = items.seen_empty() else { return never() };
@@ -56,8 +56,8 @@ pub(super) fn order(mut items: Items) -> Result<Vec<u32>, NoOrder> {
     }
 }
 
-/// Lets pops that never returned take the values that must be gone, each before its deadline. Returns false
-/// if this is impossible.
+/// Assigns a pop that never returned to each value that must be removed by a deadline. Returns false if this is
+/// impossible.
 fn relieve(items: &mut Items, limits: &[u64], seen: &[(u64, u32)]) -> bool {
     let limit = |(item, limit): (&Item, &u64)| {
         let next = seen.get(seen.partition_point(|(at, _)| *at < item.put.1));
@@ -73,32 +73,35 @@ fn relieve(items: &mut Items, limits: &[u64], seen: &[(u64, u32)]) -> bool {
     })
 }
 
-/// A stretch with a value that is at the bottom all the time.
+/// A segment of the history during which one value stays at the bottom of the stack.
 struct Stretch {
-    /// The index of the first item after the stretch.
+    /// The index of the first stack item after this segment, in the list of items sorted by the return time of
+    /// their push.
     end: usize,
-    /// The time of the last call of a pop in it.
+    /// The latest invocation time of a pop in the segment.
     last: u64,
-    /// The time by which everything in it must have been popped.
+    /// The time by which every value in the segment must have been popped.
     limit: u64,
     bottom: Item,
 }
 
-/// The periods of values, nested in each other.
+/// Builds a linearization by nesting the intervals during which the values are on the stack.
 struct Nest<'a> {
-    /// The pops that find the stack empty, with their times.
+    /// The time and operation index of each pop that finds the stack empty.
     seen: Peekable<Iter<'a, (u64, u32)>>,
-    /// Pushes for which only the deadline of their values is computed, by the times of their calls.
+    /// The values that no pop returned, sorted by the invocation time of their push. Only their pop deadlines are
+    /// computed.
     others: Peekable<IntoIter<(usize, Item)>>,
     limits: Vec<u64>,
-    /// The stretches that contain the present moment, from the outermost to the innermost.
+    /// The segments that contain the current time, from outermost to innermost.
     around: Vec<Stretch>,
-    /// The operations with the earliest times at which they can take effect.
+    /// The earliest time at which each operation can take effect, paired with the operation's index.
     steps: Vec<(u64, u32)>,
 }
 
 impl<'a> Nest<'a> {
-    /// Nests the items around the moments at which the stack is empty; `None` if there is no order.
+    /// Nests the items' intervals between the times at which the stack is empty. Returns `None` if the history is
+    /// not linearizable.
     fn new(items: &[Item], seen: &'a [(u64, u32)], others: &[Item]) -> Option<Self> {
         let (lasting, brief): (Vec<Item>, Vec<Item>) =
             items.iter().partition(|item| item.put.1 < item.taken.0);
@@ -123,7 +126,7 @@ impl<'a> Nest<'a> {
         Some(nest)
     }
 
-    /// Adds everything that happens before the push of the item `next`, which returns at `begin`.
+    /// Linearizes the pops that come before the push of the item at index `next`. That push returns at time `begin`.
     fn pass(&mut self, next: usize, begin: u64) {
         while let Some((other, item)) = self.others.next_if(|(_, item)| item.put.0 < begin) {
             let within = self.around.partition_point(|stretch| item.put.1 < stretch.last);
@@ -144,26 +147,26 @@ impl<'a> Nest<'a> {
         self.steps.push((now.max(at), place));
     }
 
-    /// An order of all operations.
+    /// Returns the indices of all operations in linearization order.
     fn order(mut self) -> Vec<u32> {
-        // The sort is stable, so a brief value is pushed and popped without anything in between.
+        // The sort is stable, so the push and pop of a short-lived value stay adjacent.
         self.steps.sort_by_cached_key(|(at, _)| *at);
         self.steps.into_iter().map(|(_, place)| place).collect()
     }
 }
 
-/// The values that are not nested yet.
+/// The stack items that have not yet been placed in the linearization.
 struct Left {
-    /// All values that are certainly on the stack for a while, by the returns of their pushes.
+    /// All values that are certainly on the stack for some interval, sorted by the return time of their push.
     items: Vec<Item>,
-    /// The values whose push is called later, the last one first.
+    /// The values whose push has not been invoked yet, latest first.
     later: Vec<usize>,
-    /// For each push, the number of periods of other values that contain its return. Values that are nested
-    /// already count as covered.
+    /// For each push, the number of other values that are certainly on the stack when it returns. Values that are
+    /// already nested count as covered.
     covers: Covers,
-    /// For the values that are left, the calls of their pops.
+    /// The invocation time of the pop of each remaining value.
     calls: Greatest,
-    /// For the values whose push was called, the returns of their pops.
+    /// The return time of the pop of each value whose push has been invoked.
     returns: Greatest,
     first: usize,
 }
@@ -183,13 +186,13 @@ impl Left {
         left
     }
 
-    /// The items whose pushes return while this one is certainly on the stack.
+    /// Returns the items whose pushes return while `item` is certainly on the stack.
     fn during(&self, item: usize) -> Range<usize> {
         let until = self.items[item].taken.0;
         item + 1..self.items.partition_point(|other| other.put.1 < until)
     }
 
-    /// The first item that is left, and the time at which its push returns.
+    /// Returns the first remaining item and the time at which its push returns.
     fn first(&mut self) -> Option<(usize, u64)> {
         while self.first < self.items.len() && self.calls.of(self.first..self.first + 1).0 == 0 {
             self.first += 1;
@@ -197,8 +200,8 @@ impl Left {
         Some((self.first, self.items.get(self.first)?.put.1))
     }
 
-    /// Takes the bottom value from the stretch that begins with an item; `None` if no
-    /// value can be at the bottom.
+    /// Removes the bottom value of the segment that starts with item `first`, and returns that segment. Returns
+    /// `None` if no value can be at the bottom.
     fn take(&mut self, first: usize, begin: u64) -> Option<Stretch> {
         while let Some(item) = self.later.pop_if(|item| self.items[*item].put.0 < begin) {
             self.returns.set(item, self.items[item].taken.1);

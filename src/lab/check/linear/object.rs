@@ -8,10 +8,10 @@ use super::stacks::Stacks;
 use super::{Answer, Datum, Doing, Texts, tree};
 use crate::model::{Text, TreeOp};
 
-/// The kinds of objects. If a model has several keys, each key is an object of its own, and is checked
-/// separately: a history is linearizable if and only if its part for each key is (locality, Herlihy and Wing
-/// 1990, §3.2). There are two exceptions: in a [`Model::Store`], keys that are written together are one
-/// object, and a [`Model::Tree`] is one object.
+/// The kind of shared object that a history is checked against. If a model has several keys, each key is a separate
+/// object, because a history is linearizable if and only if the history of each key is (locality, Herlihy and Wing
+/// 1990, §3.2). There are two exceptions. In a [`Model::Store`], keys that are written together are one object, and
+/// a [`Model::Tree`] is one object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Model {
     /// A register with read and write.
@@ -20,31 +20,31 @@ pub enum Model {
     CasRegister,
     /// A map of registers with read, write, compare-and-set and append.
     Kv,
-    /// A first-in, first-out queue. A take from an empty queue answers that it is empty.
+    /// A first-in, first-out queue. Taking from an empty queue reports that it is empty.
     Queue,
-    /// A last-in, first-out stack. A take from an empty stack answers that it is empty.
+    /// A last-in, first-out stack. Taking from an empty stack reports that it is empty.
     Stack,
     /// A set. Every operation on a value shows whether the set contained it.
     Set,
-    /// A lock that only its holder can release, and that is not granted twice.
+    /// A non-reentrant lock that only its holder can release.
     Lock,
     /// A lock that any process can release.
     Mutex,
-    /// A register that keeps the first value written, like single-decree consensus for its clients. Later
-    /// writes are answered with the first value.
+    /// A write-once register, which is how single-decree consensus appears to clients. Later writes return the
+    /// first value.
     Once,
-    /// A map of registers in which two can be written at once.
+    /// A map of registers that supports writing two registers atomically.
     Store,
     /// A small file system.
     Tree,
-    /// A lock with fencing tokens and leases; every lease may be over at any time.
+    /// A lock with fencing tokens, whose leases may expire at any time.
     Leased,
-    /// A lock with fencing tokens, whose leases do not end.
+    /// A lock with fencing tokens, whose leases never expire.
     Fenced,
 }
 
 impl Model {
-    /// The models for histories in files. The others are only for runs of the simulator.
+    /// The models that history files can use. The other models are only for simulated runs.
     pub const ALL: [Self; 9] = [
         Self::Register,
         Self::CasRegister,
@@ -57,7 +57,7 @@ impl Model {
         Self::Once,
     ];
 
-    /// Its name on the command line and in files.
+    /// Returns the model's name, as used on the command line and in files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -77,13 +77,13 @@ impl Model {
         }
     }
 
-    /// The model with this name, out of [`Self::ALL`].
+    /// Looks up a model in [`Self::ALL`] by name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|model| model.name() == name)
     }
 
-    /// The name of the object in sentences.
+    /// Returns the object's name for use in messages, such as "key-value store".
     #[must_use]
     pub const fn text(self) -> Text {
         match self {
@@ -128,20 +128,21 @@ impl Model {
         matches!(self, Self::Lock | Self::Leased | Self::Fenced)
     }
 
-    /// Whether each grant has a higher token.
+    /// Returns whether the object is a lock that issues increasing fencing tokens.
     #[must_use]
     pub(super) const fn has_tokens(self) -> bool {
         matches!(self, Self::Leased | Self::Fenced)
     }
 
-    /// Whether an operation sets the state regardless of what it was.
+    /// Returns whether an operation overwrites the whole state, regardless of the previous state.
     #[must_use]
     pub(super) const fn is_blind(self, doing: Doing) -> bool {
         matches!(doing, Doing::Write(_)) && !matches!(self, Self::Once | Self::Store)
     }
 }
 
-/// An object: its model, the initial value of each key, and the texts of its values, if they have any.
+/// The shared object that a history is checked against. It consists of a model, the initial value of each key, and
+/// the strings for any non-numeric values.
 ///
 /// ```
 /// use quorate_lab::check::linear::{Answer, Datum, Doing, Model, Object};
@@ -155,15 +156,15 @@ pub struct Object {
     model: Model,
     initial: Datum,
     texts: Texts,
-    /// Texts that were produced by appending.
+    /// The strings that were produced by appends.
     longer: Texts,
-    /// The contents of queues in all states so far.
+    /// The queue states produced so far.
     queues: Queues,
-    /// The contents of stacks in all states so far.
+    /// The stack states produced so far.
     stacks: Stacks,
-    /// The sets, stores, trees and leases of all states so far.
+    /// The set, store, tree and lease states produced so far.
     shapes: Shapes,
-    /// The memory that all these take, in words of 8 bytes.
+    /// The memory used by all states produced so far, in 8-byte words.
     words: u64,
 }
 
@@ -173,35 +174,35 @@ pub struct Object {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(pub u32);
 
-/// The first number for texts produced by appending; the values of the history have lower ones.
+/// The first ID for strings produced by appends. The values in the history have lower IDs.
 const LONGER: u32 = 1 << 31;
-/// The approximate memory for a text besides its characters, or for the contents of a queue or a
-/// stack, in words of 8 bytes.
+/// The approximate memory overhead of one interned string or state, in 8-byte words.
 const WORDS: u64 = 16;
-/// The lock is free.
+/// The state of a lock or mutex that is not held.
 const FREE: State = State(u32::MAX);
-/// The mutex is held; the holder does not matter.
+/// The state of a mutex that is held by any process.
 const HELD: State = State(0);
-/// The value of a store's key about which nothing is known.
+/// A placeholder for a store value that is not known.
 const UNKNOWN: Datum = Datum(u32::MAX - 1);
-/// Stands for all keys that a store does not list.
+/// A special key whose value applies to all keys that a store's state does not list.
 const OTHERS: u32 = u32::MAX;
 
 impl Object {
-    /// An object that is empty at first, and whose values are numbers.
+    /// Creates an initially empty object with numeric values.
     #[must_use]
     pub fn new(model: Model) -> Self {
         Self::with(model, Datum::NIL, Texts::default())
     }
 
-    /// An object with an initial value for each register, and texts for the values.
+    /// Creates an object whose registers start with `initial_value`, and whose values are IDs of strings in
+    /// `value_strings`.
     #[must_use]
     pub fn with(model: Model, initial: Datum, texts: Texts) -> Self {
         let (longer, queues, stacks) = (Texts::default(), Queues::default(), Stacks::default());
         Self { model, initial, texts, longer, queues, stacks, shapes: Shapes::default(), words: 0 }
     }
 
-    /// Drops all states produced so far; they must not be used any more.
+    /// Frees all interned object states. Their IDs must not be used afterwards.
     pub(super) fn forget(&mut self) {
         self.longer = Texts::default();
         self.queues = Queues::default();
@@ -210,18 +211,18 @@ impl Object {
         self.words = 0;
     }
 
-    /// The memory that the states produced so far take, in words of 8 bytes.
+    /// Returns the memory used by the states produced so far, in 8-byte words.
     pub(super) const fn words(&self) -> u64 {
         self.words
     }
 
-    /// The model of the object.
+    /// Returns the kind of the object, such as a register or a queue.
     #[must_use]
     pub const fn model(&self) -> Model {
         self.model
     }
 
-    /// The texts of its values.
+    /// Returns the strings that the object's values refer to.
     #[must_use]
     pub const fn texts(&self) -> &Texts {
         &self.texts
@@ -244,9 +245,9 @@ impl Object {
         }
     }
 
-    /// Executes an operation on a key for a process. Returns the new state and the answer. An operation that
-    /// the model does not support changes nothing, and answers [`Answer::Differs`]. If a lease may be over,
-    /// it is taken to be over.
+    /// Applies an operation by `process` to `key`, and returns the new state and the response. An unsupported
+    /// operation changes nothing and returns [`Answer::Differs`]. Any lease that could have expired is assumed to
+    /// have expired.
     pub fn apply(&mut self, state: State, process: u32, key: u32, doing: Doing) -> (State, Answer) {
         let holds = Datum(state.0);
         match doing {
@@ -285,7 +286,7 @@ impl Object {
         }
     }
 
-    /// The answers that an operation may get in a state while leaving it unchanged.
+    /// Returns the responses that an operation could receive in `state` without changing that state.
     pub fn seen(&mut self, state: State, process: u32, key: u32, doing: Doing) -> [Option<Answer>; 2] {
         if self.model.has_tokens() && self.model.takes(doing) {
             return Lease::of(self.shapes.get(state.0)).seen(process, doing);
@@ -299,8 +300,8 @@ impl Object {
         [(after == state).then_some(answer), None]
     }
 
-    /// The state after an operation with this answer; `None` if the operation cannot get
-    /// the answer in this state.
+    /// Returns the state after an operation that received the given response, or `None` if that response is
+    /// impossible in `state`.
     pub fn explain(
         &mut self,
         state: State,
@@ -319,7 +320,7 @@ impl Object {
         self.agrees(doing, told, answer).then_some(after)
     }
 
-    /// Whether an operation can get this answer in any state.
+    /// Returns whether there is any state in which the operation could receive this response.
     pub(super) const fn says(&self, doing: Doing, told: Answer) -> bool {
         match doing {
             _ if !self.model.takes(doing) => matches!(told, Answer::Differs),
@@ -342,9 +343,8 @@ impl Object {
         }
     }
 
-    /// The state that an operation with this answer leaves, whatever the state was before; `None` if
-    /// the answer does not reveal it. If the object consists of several registers, it must have no
-    /// other key than this one.
+    /// Returns the state that must follow an operation with this response, regardless of the previous state, or
+    /// `None` if the response does not determine it. For a store, `key` must be the object's only key.
     pub(super) fn reveals(&mut self, process: u32, key: u32, doing: Doing, told: Answer) -> Option<State> {
         let is_register =
             matches!(self.model, Model::Register | Model::CasRegister | Model::Kv | Model::Once);
@@ -369,18 +369,18 @@ impl Object {
         is_register.then_some(State(holds.0))
     }
 
-    /// The state of several keys about which nothing is known; `None` for models whose state is
-    /// always known completely.
+    /// Returns a store state in which every key's value is unknown, or `None` for other models, whose state is
+    /// always fully known.
     pub(super) fn unknown(&mut self) -> Option<State> {
         (self.model == Model::Store).then(|| self.shaped(&[(OTHERS, UNKNOWN.0.into())]))
     }
 
-    /// The value that an answer reveals, if nothing was known about the key when the operation read it.
+    /// Returns the value that a response reveals, if the key's value was unknown when the operation read it.
     pub(super) fn tells(seen: Answer, told: Answer) -> Option<Datum> {
         if let (Answer::Value(UNKNOWN), Answer::Value(value)) = (seen, told) { Some(value) } else { None }
     }
 
-    /// The state after the value of a key has become known.
+    /// Returns `state` with `key` set to `value`, unless that key's value is already known.
     pub(super) fn learned(&mut self, state: State, key: u32, value: Datum) -> State {
         if self.in_store(state, key) != UNKNOWN {
             return state;
@@ -390,7 +390,8 @@ impl Object {
         self.shaped(&store)
     }
 
-    /// The cost of producing another state from this one, relative to copying a number.
+    /// Returns the work that the search is charged for applying an operation to `state`. The cost is 1, except for
+    /// appended strings, where it grows with the length.
     pub(super) fn weight(&self, state: State) -> u64 {
         let longer = state.0.checked_sub(LONGER).filter(|_| self.model == Model::Kv);
         longer.and_then(|longer| self.longer.get(longer)).map_or(1, |text| 4 + text.len() as u64 / 4)
@@ -406,7 +407,7 @@ impl Object {
         }
     }
 
-    /// Whether an operation with this answer changes nothing, whenever it happens.
+    /// Returns whether an operation with this response is read-only, wherever it is linearized.
     #[must_use]
     pub fn observes(&self, doing: Doing, told: Answer) -> bool {
         match (doing, told) {
@@ -414,7 +415,7 @@ impl Object {
             (Doing::Tree(TreeOp::List(_)), _) => true,
             (Doing::Take, Answer::Value(value)) => value == Datum::NIL,
             (Doing::Cas { expect, value }, _) => expect == value,
-            // A proposal that lost.
+            // Another proposal was chosen instead.
             (Doing::Write(own), Answer::Value(value)) => own != value,
             (
                 Doing::Write(_)
@@ -433,7 +434,8 @@ impl Object {
         }
     }
 
-    /// Whether the answer that a process got is consistent with the object's answer.
+    /// Returns whether the response that a process received is consistent with `answer`, the response that the
+    /// model gives.
     #[must_use]
     pub fn agrees(&self, doing: Doing, told: Answer, answer: Answer) -> bool {
         told == answer
@@ -442,12 +444,12 @@ impl Object {
                 (Doing::Read, Answer::Done, Answer::Value(_)) => true,
                 (Doing::Read, Answer::Value(_), Answer::Value(UNKNOWN)) => true,
                 (Doing::Take, Answer::Done, Answer::Value(value)) => value != Datum::NIL,
-                // A process that proposed the decided value may get either answer.
+                // A process that proposed the decided value may receive either response.
                 (Doing::Write(own), Answer::Done, Answer::Value(value)) => own == value,
                 (Doing::Write(own), Answer::Value(value), Answer::Done) => {
                     self.model == Model::Once && own == value
                 }
-                // A process that has asked again since is refused without a reason.
+                // A rejection that is marked as late also matches an ordinary rejection.
                 (Doing::Acquire | Doing::Return(_), Answer::Late, Answer::Differs) => true,
                 (
                     Doing::Read
@@ -470,7 +472,7 @@ impl Object {
             }
     }
 
-    /// The text of a value; its number if it has none, and `nil` if there is no value.
+    /// Formats a value as its string, as a number if it has no string, or as `nil` if it is absent.
     #[must_use]
     pub fn text(&self, value: Datum) -> String {
         let known = self.texts.get(value.0).or_else(|| self.longer.get(value.0.checked_sub(LONGER)?));
@@ -547,7 +549,7 @@ impl Object {
         State(after)
     }
 
-    /// The state of a queue or a stack after a value is taken, and this value.
+    /// Takes a value from a queue or stack, and returns the new state and the response.
     fn taken(&mut self, state: State) -> (State, Answer) {
         let before = self.contents();
         let taken =
@@ -556,12 +558,12 @@ impl Object {
         taken.map_or((state, Answer::Value(Datum::NIL)), |(value, rest)| (State(rest), Answer::Value(value)))
     }
 
-    /// The number of different contents of queues and stacks so far.
+    /// Returns the number of distinct queue and stack states produced so far.
     fn contents(&self) -> usize {
         self.queues.len() + self.stacks.len()
     }
 
-    /// Executes an operation on a set. The answer says whether it succeeded.
+    /// Applies an operation to a set. The response says whether it succeeded.
     fn searched(&mut self, state: State, doing: Doing, value: Datum) -> (State, Answer) {
         let set = self.shapes.get(state.0);
         let is_there = held(set, value.0).is_some();

@@ -1,36 +1,37 @@
-//! A queue with equal values: the search for an order, pair by pair.
+//! Searches for a linearization of a queue with duplicate values, one put and take pair at a time.
 //!
 //! Problem: it is unknown which of several equal values was taken, so the values have [no single
-//! order](super::lines). A search that tries orders of single operations has to try many orders of puts long
-//! before any answer distinguishes them.
+//! order](super::queue_order). A search over individual operations has to try many orders of puts long before any
+//! response distinguishes them.
 //!
 //! Idea: values leave the queue in the order in which they entered it, so an order is a list of
 //! *pairs*, each with the put and the take of a value. The only choice is which pair comes first, and
 //! often there is just one:
 //!
-//! - A pair can be the first if no other operation has to take effect before either of its two.
+//! - A pair can go first if no other operation has to take effect before its put or its take.
 //! - Among the puts of the same value, the one that returns first comes first, and likewise among the takes.
 //!   If an order has another one in its place, the two can be exchanged.
-//! - If both operations return before all others that do the same, even before those that cannot be the
-//!   first, the pair can safely be the first: in every order, equal operations can be exchanged until the two
-//!   form a pair, which can then be moved to the front.
-//! - Neither holds for a take that was called after one that finds the queue empty, because that one may have to
-//!   take effect before. Then other pairs are tried as well, also with takes that were called earlier.
+//! - If the put and the take each return before all identical operations, including those that cannot go first, the
+//!   pair can safely go first. In any valid order, identical operations can be swapped until these two form a pair,
+//!   which can then be moved to the front.
+//! - The previous two rules do not apply to a take that was invoked after a take that finds the queue empty,
+//!   because the empty take may have to take effect first. In that case, other pairs are also tried, including
+//!   pairs with takes that were invoked earlier.
 //! - A take that finds the queue empty takes effect as soon as nothing else has to happen before it.
-//! - A take that never returned may have taken any value, provided that enough are left for the others.
+//! - A take that never returned may have taken any value, provided that enough values remain for the other takes.
 //!
-//! The remaining work does not depend on the way in which it was reached, so each
-//! remainder is tried only once.
+//! The rest of the search depends only on which operations remain, so each set of remaining operations is tried
+//! only once.
 
 use super::items::NEVER;
 use super::part::{Found, Happened, Hashes, Links, Spent};
 use super::{Answer, Call, Datum, Doing, State};
 use std::collections::{BTreeMap, HashSet};
 
-/// A put or a take.
+/// An enqueue (put) or dequeue (take) operation in a queue's history.
 #[derive(Clone, Copy, Debug)]
 struct Deed {
-    /// The index of its value; [`EMPTY`] if it found the queue empty.
+    /// The index of the operation's value, or [`EMPTY_VALUE_INDEX`] for a take that found the queue empty.
     value: usize,
     called: u64,
     returned: u64,
@@ -39,21 +40,23 @@ struct Deed {
 
 const EMPTY: usize = 0;
 
-/// All puts, or all takes. They are numbered from 1 in the order of their returns.
+/// Either all puts or all takes, numbered from 1 in order of return, with linked lists of those that are still
+/// unpaired.
 struct Side {
     deeds: Vec<Deed>,
     by_return: Links,
     by_call: Links,
-    /// The operations grouped by value, and sorted by return within each group. Each group begins with an
-    /// entry of its own. The second list is sorted by call.
+    /// The operations grouped by value, and sorted by return time within each group. Each group starts with a
+    /// sentinel entry. `by_value_then_invoke` is the same, but sorted by invocation time.
     alike: Links,
     called_alike: Links,
-    /// For each value, the operation that returns first among those that can be next, as found by
-    /// the last `look`.
+    /// For each value, the operation that returns first among those that could go next. This is set by
+    /// `update_candidates`.
     first: Vec<u32>,
 }
 
-/// No operation. As the take of a pair, it means one that never returned.
+/// The operation number that means "no operation". In the take position of a put and take pair, it stands for a
+/// take that never returned.
 const NOBODY: u32 = 0;
 
 impl Side {
@@ -91,14 +94,15 @@ impl Side {
         self.next().map_or(NEVER, |next| next.returned)
     }
 
-    /// The remaining operations that were called before `limit`.
+    /// Returns the remaining operations that were invoked before `limit`.
     fn open(&self, limit: u64) -> impl Iterator<Item = (u32, Deed)> + '_ {
         let next = |number| Some(self.by_call.next(number)).filter(|next| *next != NOBODY);
         let left = std::iter::successors(next(NOBODY), move |number| next(*number));
         left.map(|number| (number, self.get(number))).take_while(move |(_, deed)| deed.called < limit)
     }
 
-    /// Finds the first of these operations for each value. Returns the number of operations seen.
+    /// For each value, finds the operation that returns first among those invoked before `limit`. Returns the
+    /// number of operations examined.
     fn look(&mut self, limit: u64) -> u64 {
         let (mut first, mut count) = (std::mem::take(&mut self.first), 0);
         first.fill(u32::MAX);
@@ -110,7 +114,7 @@ impl Side {
         count
     }
 
-    /// The remaining operations on a value, in the order of `links`.
+    /// Returns the numbers of the unpaired operations on the value with index `value`, in the order of `links`.
     fn of<'a>(&'a self, value: usize, links: &'a Links) -> impl Iterator<Item = u32> + 'a {
         let count = self.deeds.len() as u32;
         let head = count + 1 + value as u32;
@@ -136,35 +140,37 @@ impl Side {
     }
 }
 
-/// The put and the take of a value. A take that finds the queue empty has no put.
+/// The 1-based numbers of the operations that enqueue (put) and dequeue (take) one value. A take that finds the
+/// queue empty has no put.
 type Pair = (u32, u32);
 
 struct Step {
     pair: Pair,
-    /// The take without a return that took the value, by its index.
+    /// The index in `pending_takes` of the take that removed the value, if that take never returned.
     taker: Option<usize>,
     /// The earliest times at which the put and the take can take effect.
     at: (u64, u64),
-    /// The other pairs that could have been chosen.
+    /// The other put and take pairs that the search can try at this step when it backtracks.
     others: Vec<Pair>,
 }
 
-/// The search for an order of pairs.
+/// A backtracking search for a valid order of put and take pairs.
 pub(super) struct Pairs {
     puts: Side,
     takes: Side,
-    /// The takes that never returned, in the order of their calls, and the number of them that are in a pair.
+    /// The invocation time and index of each take operation that never returned, in invocation order.
     takers: Vec<(u64, u32)>,
     used: usize,
     steps: Vec<Step>,
-    /// The operations that are in a pair: first the takes, then the puts.
+    /// The set of operations that have been paired. Takes are numbered before puts.
     happened: Happened,
-    /// The remainders that were tried, for those with a choice.
+    /// The search states that have been visited. Only states with more than one choice are stored.
     tried: HashSet<Box<[u64]>, Hashes>,
 }
 
 impl Pairs {
-    /// A search for an order of the operations at some indices; `None` if the value of a take is unknown.
+    /// Creates a search over the operations at the given indices, or returns `None` if the result of a completed
+    /// take is unknown.
     pub(super) fn new(calls: &[Call], places: &[u32]) -> Option<Self> {
         let (mut puts, mut takes, mut takers) = (Vec::new(), Vec::new(), Vec::new());
         let mut values = BTreeMap::from([(Datum::NIL, EMPTY)]);
@@ -196,8 +202,8 @@ impl Pairs {
         })
     }
 
-    /// Whether every remaining take of this value still finds a put that was called before it returns, once
-    /// the pair is removed. Takes that return later than the one of the pair are not affected.
+    /// Returns whether, after removing the pair, every remaining take of `value` still has a put that was invoked
+    /// before the take returns. Takes that return after the pair's take are not affected.
     fn is_enough(&self, value: usize, (put, take): Pair) -> bool {
         let mut puts = self.puts.of(value, &self.puts.called_alike).filter(|other| *other != put);
         let mut takes = self.takes.of(value, &self.takes.alike).take_while(|other| *other != take);
@@ -243,18 +249,19 @@ impl Pairs {
         }
     }
 
-    /// The times of the last put and of the last take.
+    /// Returns the times at which the last put and the last take took effect.
     fn now(&self) -> (u64, u64) {
         self.steps.last().map_or((0, 0), |step| step.at)
     }
 
-    /// Whether another take may have to find the queue empty before this one is called.
+    /// Returns whether a take that finds the queue empty may have to take effect before `take` is invoked.
     fn waits(&self, take: u32) -> bool {
         let empty = self.takes.of(EMPTY, &self.takes.called_alike).next();
         empty.is_some_and(|empty| self.takes.get(empty).called < self.takes.get(take).called)
     }
 
-    /// The takes of the same value that were called earlier than `take`, which returns first among them.
+    /// Returns the unpaired takes that could replace `take` in a pair, because they remove the same value and were
+    /// invoked earlier.
     fn rivals(&self, take: u32, taker: Option<&(u64, u32)>) -> Vec<u32> {
         let Deed { value, mut called, .. } = self.takes.get(take);
         let mut rivals = Vec::new();
@@ -270,8 +277,8 @@ impl Pairs {
         rivals
     }
 
-    /// The pairs that can be next, the most likely one last. If one of them is certainly
-    /// right, it is the only one.
+    /// Returns the put and take pairs that could be linearized next, with the most likely one last. If one pair is
+    /// known to be safe, only that pair is returned.
     fn choices(&mut self, spent: &mut Spent) -> Vec<Pair> {
         let Some(urgent) = self.takes.next() else { return Vec::new() };
         let limit = self.puts.limit().min(urgent.returned);
@@ -282,7 +289,7 @@ impl Pairs {
             return vec![(NOBODY, empty)];
         }
         let looks = self.takes.look(urgent.returned) + self.puts.look(limit);
-        // Skipping an operation is cheap; the rest takes longer.
+        // Scanning an operation is cheap compared with the fixed cost of this function.
         spent.looks += 8 + looks / 16;
         let taker = self.takers.get(self.used).filter(|(called, _)| *called < urgent.returned);
         let mut choices = Vec::new();
@@ -304,8 +311,7 @@ impl Pairs {
                 return vec![(put, take)];
             }
         }
-        // A take without a return is used only if no other pair can be next. Among several values, the value that
-        // must have been put in first goes first.
+        // A take that never returned is the last resort. Among several values, prefer the one whose put returns first.
         choices.sort_unstable_by_key(|(put, take)| std::cmp::Reverse((*take == NOBODY, *put)));
         choices
     }
@@ -335,7 +341,7 @@ impl Pairs {
         self.steps.push(Step { pair, taker, at, others });
     }
 
-    /// Undoes the last step. Returns the other pairs that could have been chosen.
+    /// Undoes the last choice of a put and take pair, and returns the untried alternatives to that pair.
     fn back(&mut self) -> Option<Vec<Pair>> {
         let Step { pair: (put, take), others, .. } = self.steps.pop()?;
         if take == NOBODY {
@@ -351,7 +357,7 @@ impl Pairs {
         Some(others)
     }
 
-    /// Whether this remainder has not been tried before. Remembers it.
+    /// Marks the current search state as visited, and returns whether it is new.
     fn is_new(&mut self, spent: &mut Spent) -> bool {
         let mut key = Vec::new();
         self.happened.key(State(0), &mut key);
@@ -363,8 +369,8 @@ impl Pairs {
         is_new
     }
 
-    /// All operations in the order in which they take effect. At the same time, those from before the queue
-    /// was empty come first, and puts come before takes.
+    /// Returns all operations in the order in which they take effect. In a tie, operations from before an empty
+    /// take come first, and puts come before takes.
     fn order(&self) -> Vec<u32> {
         let (mut order, mut stretch) = (Vec::new(), 0);
         for (turn, Step { pair: (put, take), taker, at, .. }) in self.steps.iter().enumerate() {
@@ -377,7 +383,7 @@ impl Pairs {
                 order.push((at.1, stretch, true, turn, place));
             }
         }
-        // Adds the values that are left in the end. A put that never returned need not have happened.
+        // Add the values that remain in the queue. A put that never returned need not have happened.
         let mut left = self.puts.by_call.next(NOBODY);
         while left != NOBODY {
             let Deed { called, returned, place, .. } = self.puts.get(left);

@@ -1,16 +1,17 @@
-//! The search for an order of the operations on one key, by Wing and Gong's algorithm with Lowe's memory.
+//! Searches for a linearization of the operations on one key, using Wing and Gong's algorithm with Lowe's memoisation.
 //!
 //! Several rules keep the search small without changing its result:
 //!
-//! - Operations are tried in the sequence that a [guide](super::guide) has found likely.
-//! - An operation that only observes takes effect at once if it gets its answer now: given any order of the
-//!   rest, it can as well stand first.
-//! - Of two equal operations with equal answers, the one that returned first takes effect first.
-//! - A text that is appended to must be able to become what is read next: see [growth](super::growth).
-//! - Operations that never returned are counted by kind and used in the order of their calls, because those
-//!   of a kind are interchangeable.
-//! - Such operations need not happen at all. So a configuration is skipped if one with the same state and the
-//!   same returned operations was tried, and had not used more of any kind.
+//! - Operations are tried in the order suggested by the [precheck](super::precheck).
+//! - A read-only operation is linearized immediately if its response matches the current state, because it can be
+//!   moved to the front of any valid order of the remaining operations.
+//! - Of two identical operations with the same response, the one that returned first takes effect first.
+//! - A string that is appended to must still be able to match the upcoming reads. See [append
+//!   pruning](super::append_pruning).
+//! - Identical operations that never returned are interchangeable, so they are grouped, counted and used in
+//!   invocation order.
+//! - Operations that never returned need not happen at all. A configuration is therefore skipped if an earlier one
+//!   had the same state and the same completed operations, and used no more operations from any group.
 
 use super::growth::{Growth, UNREAD};
 use super::{Answer, Budget, Call, Datum, Doing, Object, State};
@@ -18,12 +19,12 @@ use crate::model::Fingerprint;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::hash::BuildHasher;
 
-/// The result of a search on one key.
+/// The result of searching for a linearization of the operations on one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Found {
-    /// An order of the operations, by their indices in the list of calls.
+    /// A valid order of the operations, as indices into the list of calls.
     Order(Vec<u32>),
-    /// There is no order.
+    /// No valid order exists.
     Nothing,
     /// The budget was used up before a result was found.
     Exhausted,
@@ -50,53 +51,52 @@ struct Returned {
     key: u32,
     doing: Doing,
     told: Answer,
-    /// Whether it changes nothing, whenever it happens with this answer.
+    /// Whether the operation leaves the state unchanged, given its response.
     observes: bool,
-    /// Its place in the sequence in which operations are tried.
+    /// The operation's position in the order in which the search tries operations.
     rank: u32,
-    /// The equal operation with the same answer that returned just before it.
+    /// The last identical operation with the same response that returned before this one.
     twin: Option<u32>,
 }
 
-/// Equal operations that never returned.
+/// A group of identical operations that never returned.
 struct Kind {
     process: u32,
     key: u32,
     doing: Doing,
-    /// Whether each may happen any number of times.
+    /// Whether each operation in the group may take effect any number of times.
     free: bool,
     /// The time of each call, and its index in the list of calls.
     calls: Vec<(u64, u32)>,
-    /// The place of the kind in the sequence in which operations are tried.
+    /// The group's position in the order in which the search tries operations.
     rank: u32,
 }
 
-/// An operation that may happen next.
+/// An operation that could be linearized next.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Next {
-    /// An operation that has returned, by its number.
+    /// The index of a completed operation.
     Returned(u32),
-    /// An operation that never returned, by its kind.
+    /// The index of a group of operations that never returned.
     Kind(u32),
 }
 
-/// A step of the order that is being tried.
+/// One step of the partial linearization that the search is extending.
 struct Step {
     next: Next,
     before: State,
-    /// Whether it is an operation that only observes, so that no alternative has to be tried.
+    /// Whether the operation has no visible effect, so that no alternative has to be tried when backtracking.
     forced: bool,
 }
 
-/// The set of returned operations that have happened, as bits in words. Only some words identify the
-/// set: those that are not full and are followed by a word that is not empty. These are few, however
-/// long an operation lasts.
+/// A bit set of the completed operations that have been linearized. The set is identified by its last non-empty
+/// word and the earlier words that are not full. There are few such words, however long an operation lasts.
 #[derive(Default)]
 pub(super) struct Happened {
     words: Vec<u64>,
-    /// The indices of the words that are not full.
+    /// The indices of the bit set's 64-bit words that have at least one unset bit.
     open: BTreeSet<u32>,
-    /// The index from which on all words are empty.
+    /// One past the index of the bit set's last non-zero word.
     high: usize,
 }
 
@@ -131,7 +131,7 @@ impl Happened {
         self.words[number as usize / 64] & 1 << (number % 64) != 0
     }
 
-    /// Writes a key that identifies this set together with a state.
+    /// Writes the memoisation key for this set of linearized operations and the object state `state` to `key`.
     pub(super) fn key(&self, state: State, key: &mut Vec<u64>) {
         key.clear();
         key.push((self.high as u64) << 32 | u64::from(state.0));
@@ -143,21 +143,22 @@ impl Happened {
     }
 }
 
-/// The search for an order on one key.
+/// A backtracking search for a linearization of the operations on one key.
 pub(super) struct Part {
     object: Object,
-    /// The operations that have returned, in the sequence in which they are tried.
+    /// The operations that have returned, sorted by search rank.
     returned: Vec<Returned>,
-    /// The kinds of operations that never returned, in the same sequence.
+    /// The groups of operations that never returned, sorted by search rank.
     kinds: Vec<Kind>,
-    /// The calls and returns of the returned operations in the order of time, as a doubly linked list. Entry
-    /// 0 is the head; the call of operation n is entry 2n + 1, and its return is entry 2n + 2.
+    /// The invocations and returns of the completed operations, as a doubly linked list in chronological order.
+    /// Entry 0 is the head. Operation n's invocation is entry 2n + 1, and its return is entry 2n + 2.
     times: Links,
-    /// The time of each entry.
+    /// The time of each entry in `event_list`.
     at: Vec<u64>,
-    /// The remaining returned operations in the sequence in which they are tried; operation n is entry n + 1.
+    /// The completed operations that are not yet linearized, sorted by search rank. Operation n is entry n + 1.
     left: Links,
-    /// For each operation, the earliest call of it and those after it in the sequence.
+    /// For each completed operation, the earliest invocation time among it and all operations with a higher search
+    /// rank.
     soonest: Vec<u64>,
     happened: Happened,
     used: Vec<u32>,
@@ -167,9 +168,9 @@ pub(super) struct Part {
     /// For each returned operation, the number of operations that return before it.
     turns: Vec<u32>,
     deepest: u32,
-    /// What the reads say, if a text is appended to.
+    /// Prunes states using the results of reads, if the history contains appends.
     growth: Option<Growth>,
-    /// The operation that was undone last, if an alternative is to be tried.
+    /// The operation that backtracking undid last. The search resumes with the next candidate after it.
     tried: Option<Next>,
     looks: u64,
 }
@@ -180,7 +181,7 @@ pub(super) struct Links {
     before: Vec<u32>,
 }
 
-/// Stands for the head and the end of a list.
+/// The entry that serves as both the head and the end of a list.
 const END: u32 = 0;
 
 impl Links {
@@ -212,17 +213,17 @@ impl Links {
     }
 }
 
-/// The memory for a configuration besides its key, in words.
+/// The memory that a cached search state uses in addition to its key, in 8-byte words.
 const ENTRY: usize = 8;
 
-/// The resources that searches have used.
+/// The work and memory that linearizability searches have used, and the budget that limits them.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Spent {
     pub(super) budget: Budget,
     pub(super) configurations: u64,
     /// The number of operations examined.
     pub(super) looks: u64,
-    /// The value of `looks` at which a search pauses.
+    /// The value of `ops_examined` at which a search pauses.
     pub(super) pause: u64,
     words: u64,
 }
@@ -237,22 +238,22 @@ impl Spent {
         self.words += words as u64;
     }
 
-    /// Called before another search: the memory of the last one has been freed.
+    /// Resets the memory usage before a new search, because the previous search's memory has been freed.
     pub(super) fn forget(&mut self) {
         self.words = 0;
     }
 
-    /// Whether the budget is exceeded, if the states of the object take `states` more words.
+    /// Returns whether the budget is exceeded, counting an additional `states` words of memory for the object's states.
     pub(super) const fn is_too_much(&self, states: u64) -> bool {
         self.looks > self.budget.looks || self.words + states > self.budget.words
     }
 }
 
 impl Part {
-    /// A search over the operations at some indices of `calls`, which all concern one key. Operations that
-    /// never returned happen at most once. Those for which `free` is true happen any number of times,
-    /// provided that this leads to a finite number of states. `ranks` gives the place of each operation in
-    /// the sequence in which they are tried; a low one is tried early.
+    /// Creates a search over the operations at the given indices of `calls`, which must all access one key. An
+    /// operation that never returned takes effect at most once. However, if `is_repeatable` is true for it, it may
+    /// take effect any number of times, provided that the number of states stays finite. Operations with a lower
+    /// value in `ranks` are tried first.
     pub(super) fn new(
         mut object: Object,
         calls: &[Call],
@@ -311,7 +312,7 @@ impl Part {
         for kind in &mut kinds {
             kind.calls.sort_unstable();
         }
-        // At the same time, calls come before returns, so that the operations overlap.
+        // In a tie, invocations come before returns, so that the operations overlap.
         times.sort_unstable();
         let (mut at, mut turns, mut turn) = (vec![0; returned.len() * 2 + 1], vec![0; returned.len()], 0);
         let mut twins = BTreeMap::new();
@@ -382,12 +383,12 @@ impl Part {
         soonest
     }
 
-    /// Returns the object, for the next search.
+    /// Consumes the search and returns its model of the shared object, so that the next search can reuse it.
     pub(super) fn into_object(self) -> Object {
         self.object
     }
 
-    /// The largest number of first returns that were explained together, if there is no order.
+    /// After a failed search, returns how many of the history's first responses could be linearized.
     pub(super) const fn deepest(&self) -> u32 {
         self.deepest
     }
@@ -421,7 +422,7 @@ impl Part {
         }
     }
 
-    /// Lets all operations happen that only observe and would now get the answer that they got.
+    /// Linearizes every available read-only operation whose response matches the current state.
     fn observe(&mut self) {
         let mut entry = self.times.next(END);
         while entry != END && entry % 2 == 1 {
@@ -432,7 +433,7 @@ impl Part {
                 || self.is_lost(doing, told)
             {
                 self.take(Next::Returned(number), self.state, true);
-                // Its return may have been the first one that is left.
+                // Restart the scan, because this operation's return may have been the earliest remaining one.
                 entry = self.times.next(END);
             } else {
                 entry = self.times.next(entry);
@@ -440,7 +441,7 @@ impl Part {
         }
     }
 
-    /// Whether an operation is an append that nobody reads, to a text that nobody reads.
+    /// Returns whether an operation appends a value that is never read to a string that is never read.
     fn is_lost(&mut self, doing: Doing, told: Answer) -> bool {
         let (Some(growth), Doing::Append(value), Answer::Done) = (&mut self.growth, doing, told) else {
             return false;
@@ -448,7 +449,8 @@ impl Part {
         self.state == UNREAD && growth.is_unseen(&self.object, value)
     }
 
-    /// Takes the next possible step after the one that was tried last. Returns false if there is none.
+    /// Extends the linearization with the next candidate operation that has not been tried. Returns false if there
+    /// is none.
     fn advance(&mut self) -> bool {
         let limit = self.at[self.first_return() as usize];
         let after = |rank: u32| self.kinds.partition_point(|kind| kind.rank <= rank);
@@ -487,7 +489,7 @@ impl Part {
             let (Some(number), Some(returned)) = (number, returned) else { return false };
             entry = self.left.next(entry);
             let Returned { process, key, doing, told, observes, twin, .. } = returned;
-            // Operations that only observe were handled by `observe`.
+            // Read-only operations were handled by `linearize_read_only`.
             let is_open = |number: u32| self.at[self::entry(number, false) as usize] <= limit;
             if !observes
                 && is_open(number)
@@ -500,8 +502,8 @@ impl Part {
         }
     }
 
-    /// The state after an operation; `None` if it cannot get its answer now, or no order can follow. `now` is
-    /// the time of the first return that is left.
+    /// Returns the state after an operation, or `None` if its response is impossible in the current state or the
+    /// new state is pruned. `now` is the time of the earliest remaining return.
     fn after(
         &mut self,
         process: u32,
@@ -522,7 +524,8 @@ impl Part {
         }
     }
 
-    /// The number of first returns that are explained, if some are not.
+    /// Returns the number of returns before the first one whose operation is not yet linearized. There must be such
+    /// an operation.
     fn explained(&self) -> u32 {
         let first = self.first_return();
         (first / 2).checked_sub(1).map_or(0, |number| self.turns[number as usize])
@@ -550,7 +553,7 @@ impl Part {
         self.state = state;
     }
 
-    /// Undoes steps up to one that may have an alternative, and returns the operation of that step.
+    /// Undoes linearized operations up to the last one that may have an alternative, and returns that operation.
     fn back(&mut self) -> Option<Next> {
         self.deepest = self.deepest.max(self.explained());
         while let Some(Step { next, before, forced }) = self.steps.pop() {
@@ -571,7 +574,7 @@ impl Part {
         None
     }
 
-    /// Whether no configuration that could do as much was tried before. Remembers this one.
+    /// Marks the current search state as visited. Returns false if a visited state already covers it.
     fn is_new(&mut self, spent: &mut Spent) -> bool {
         let mut key = Vec::new();
         self.happened.key(self.state, &mut key);
@@ -585,7 +588,7 @@ impl Part {
         if kinds == 0 || tried.chunks_exact(kinds).any(|used| no_more(used, &self.used)) {
             return false;
         }
-        // Removes remembered configurations that this one makes superfluous.
+        // Remove the cached configurations that the new one subsumes.
         let mut kept = Vec::with_capacity(tried.len() + kinds);
         for used in tried.chunks_exact(kinds).filter(|used| !no_more(&self.used, used)) {
             kept.extend_from_slice(used);
@@ -611,13 +614,13 @@ impl Part {
     }
 }
 
-/// The entry of an operation's call or return in the list of times.
+/// Returns the entry in `event_list` for an operation's invocation or return.
 const fn entry(number: u32, is_return: bool) -> u32 {
     number * 2 + 1 + is_return as u32
 }
 
-/// The values of a register that some answer depends on, directly or through a compare-and-set. A write of
-/// any other value that never returned need not have happened. `None` if every value may matter.
+/// Returns the register values that some response depends on, directly or through a compare-and-set, or `None` if
+/// any value may matter. A write that never returned can be ignored if it writes any other value.
 fn wanted(object: &Object, calls: &[Call], places: &[u32]) -> Option<BTreeSet<Datum>> {
     let mut wanted = BTreeSet::new();
     let calls = || places.iter().map(|place| &calls[*place as usize]);
@@ -642,7 +645,7 @@ fn wanted(object: &Object, calls: &[Call], places: &[u32]) -> Option<BTreeSet<Da
     if object.model() == super::Model::Once {
         return None;
     }
-    // Adds the values that a pending compare-and-set must find in order to set a wanted one.
+    // Add the values that a pending compare-and-set expects in order to write a relevant value.
     loop {
         let before = wanted.len();
         for call in calls() {

@@ -1,21 +1,23 @@
-//! The orders that belong to configurations. They are stored as a tree, because the orders of different
-//! configurations mostly begin in the same way.
+//! Stores the linearization that led to each configuration. The linearizations are paths in a tree, because most of
+//! them share a long prefix.
 
 use super::Call;
 use std::collections::BTreeMap;
 
-/// The place of an operation in an order.
+/// Where an operation is placed in a linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    /// The operation takes effect at this step.
+    /// The operation is placed at the end of the linearization built so far.
     Here,
-    /// After an earlier step, which left the state that the operation saw.
+    /// The operation comes just after the operation in the tree node with this ID, which produced the state that it
+    /// observed.
     After(u32),
-    /// Before an earlier step, which overwrote the value that the operation wrote.
+    /// The operation comes just before the operation in the tree node with this ID, which overwrote the value that
+    /// it wrote.
     Before(u32),
 }
 
-/// A step that adds one operation to an order.
+/// A tree node that adds one operation to a linearization.
 #[derive(Clone, Copy, Debug)]
 struct Step {
     before: u32,
@@ -23,16 +25,18 @@ struct Step {
     place: Place,
 }
 
-/// The steps of all orders.
+/// A tree that stores candidate linearizations with shared prefixes. Each node adds one operation, and each path
+/// from the root is a linearization.
 #[derive(Clone, Debug)]
 pub(super) struct Paths {
-    /// Step n has the index n − 1.
+    /// The nodes of the tree. Step n is stored at index n − 1.
     steps: Vec<Step>,
-    /// The number of steps at which unused ones are removed.
+    /// The tree size above which nodes that belong to no candidate linearization are freed.
     limit: usize,
 }
 
-/// The smallest limit on the number of steps.
+/// The minimum size of the linearization tree, in nodes, before the nodes of abandoned linearizations are freed to
+/// save memory.
 const TIDY: usize = 8_192;
 
 impl Default for Paths {
@@ -42,10 +46,10 @@ impl Default for Paths {
 }
 
 impl Paths {
-    /// The empty order.
+    /// The ID of the tree's root, which represents the empty linearization.
     pub(super) const START: u32 = 0;
 
-    /// Adds an operation to an order. Returns the new order.
+    /// Adds an operation to the linearization that ends at tree node `parent`, and returns the ID of the new node.
     pub(super) fn step(&mut self, before: u32, operation: u32, place: Place) -> u32 {
         self.steps.push(Step { before, operation, place });
         self.steps.len() as u32
@@ -56,7 +60,7 @@ impl Paths {
         std::iter::successors(get(path), move |(_, step)| get(step.before))
     }
 
-    /// The operations of an order, from the first one on.
+    /// Returns the operations on a path, in linearization order.
     pub(super) fn order(&self, path: u32, calls: &[Call]) -> Vec<u32> {
         // For each step that takes effect, the operations just before and just after it.
         let mut around: BTreeMap<u32, (Vec<u32>, Vec<u32>)> = BTreeMap::new();
@@ -68,7 +72,7 @@ impl Paths {
                 Place::Before(other) => around.entry(other).or_default().0.push(step.operation),
             }
         }
-        // Operations in the same place either overlap or are in the order of their calls.
+        // Operations at the same position can be sorted by invocation time without violating real-time order.
         let by_call = |operations: &mut Vec<u32>| {
             operations.sort_by_key(|operation| (calls[*operation as usize].called, *operation));
         };
@@ -88,7 +92,7 @@ impl Paths {
         order
     }
 
-    /// Once there are many steps, removes those that none of these orders uses.
+    /// If the tree has grown too large, frees the nodes that no linearization in `heads` uses, and renumbers the rest.
     pub(super) fn tidy<'a, P: Iterator<Item = &'a mut Place>>(
         &mut self,
         heads: impl Iterator<Item = (&'a mut u32, &'a mut u32, P)>,

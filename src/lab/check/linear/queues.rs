@@ -1,20 +1,20 @@
-//! The contents of queues, numbered such that equal contents have the same number.
+//! Interns the states of a queue, so that equal contents have the same ID.
 //!
-//! Problem: a search goes through as many contents as there are operations, and each one may be just as long.
-//! Idea: everything that was put into a queue forms a list, and the contents are the last few items of it. So
-//! a step costs the same however long the queue is. Equal contents on different lists are found by a
-//! fingerprint of the values, which is updated at each step, and then compared.
+//! Problem: a search visits as many queue states as there are operations, and each state may hold just as many
+//! values. Idea: all values ever enqueued form a linked list, and a state is a suffix of that list, so a step does
+//! not copy the queue. Equal states on different lists are found with a rolling hash of the values, and then
+//! compared.
 
 use super::Datum;
 use std::collections::BTreeMap;
 
-/// An item that was put into a queue after those that were there.
+/// An enqueued value, linked to the values that were enqueued before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Item {
     before: u32,
-    /// An earlier item. These links lead to any item in few steps.
+    /// A jump pointer to an earlier item, which makes any item reachable in a logarithmic number of steps.
     far: u32,
-    /// The number of items before it.
+    /// The number of items that precede this one in the list.
     depth: u32,
     value: Datum,
 }
@@ -22,17 +22,17 @@ struct Item {
 /// The contents of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Contents {
-    /// The last item in the list.
+    /// The index of the list node that holds the queue's last value.
     last: u32,
     /// The number of items in the queue.
     len: u32,
-    /// A fingerprint of the values, in which the first one has the lowest weight.
+    /// A polynomial hash of the values, in which the first value has the lowest exponent.
     print: u64,
-    /// Other contents with the same length and fingerprint.
+    /// The ID of the next queue state with the same length and hash.
     alike: Option<u32>,
 }
 
-/// All contents so far. Number 0 is the empty queue.
+/// All queue states seen so far. ID 0 is the empty queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Queues {
     items: Vec<Item>,
@@ -40,11 +40,12 @@ pub(super) struct Queues {
     known: BTreeMap<(u32, u64), u32>,
 }
 
-/// The factor between the weights of a value and the one before it, an odd number, and its inverse.
+/// The base of the rolling hash. It is odd, so it has a multiplicative inverse.
 const WEIGHT: u64 = 0x9e37_79b9_7f4a_7c15;
 const UNDONE: u64 = inverse(WEIGHT);
 
-/// Computes the inverse by Newton's method: every step doubles the number of correct bits.
+/// Computes the multiplicative inverse modulo 2^64 by Newton's method. Each iteration doubles the number of correct
+/// bits.
 const fn inverse(odd: u64) -> u64 {
     let (mut found, mut step) = (odd, 0);
     while step < 6 {
@@ -60,9 +61,9 @@ const fn print(value: Datum) -> u64 {
 }
 
 impl Default for Queues {
-    /// Only the empty queue.
+    /// Creates an interner that contains only the empty queue.
     fn default() -> Self {
-        // The item before the first one of every list.
+        // A sentinel that precedes the first item of every list.
         let items = vec![Item { before: 0, far: 0, depth: 0, value: Datum::NIL }];
         let contents = vec![Contents { last: 0, len: 0, print: 0, alike: None }];
         Self { items, contents, known: BTreeMap::from([((0, 0), 0)]) }
@@ -70,12 +71,12 @@ impl Default for Queues {
 }
 
 impl Queues {
-    /// The number of different contents.
+    /// Returns the number of distinct queue states.
     pub(super) fn len(&self) -> usize {
         self.contents.len()
     }
 
-    /// The contents after a value is added at the end.
+    /// Returns the ID of the state after adding `value` to the end of `queue`.
     pub(super) fn with(&mut self, queue: u32, value: Datum) -> u32 {
         let Contents { last, len, print: old, .. } = self.get(queue);
         let new = old.wrapping_add(print(value).wrapping_mul(WEIGHT.wrapping_pow(len)));
@@ -96,7 +97,7 @@ impl Queues {
         self.keep(item, len + 1, new)
     }
 
-    /// The first value, and the contents without it; `None` for the empty queue.
+    /// Returns the first value and the ID of the state without it, or `None` if the queue is empty.
     pub(super) fn taken(&mut self, queue: u32) -> Option<(Datum, u32)> {
         let Contents { last, len, print: old, .. } = self.get(queue);
         let len = len.checked_sub(1)?;
@@ -136,7 +137,7 @@ impl Queues {
         number
     }
 
-    /// Whether the `len` values up to two items are equal.
+    /// Returns whether the lists that end at items `a` and `b` have the same last `len` values.
     fn are_alike(&self, mut a: u32, mut b: u32, len: u32) -> bool {
         for _ in 0..len {
             if a == b {

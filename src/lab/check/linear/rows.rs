@@ -1,17 +1,17 @@
-//! Rows of numbers, stored as trees so that questions about a range of places take few steps.
+//! Segment trees, which answer range queries in logarithmic time.
 
 use std::ops::Range;
 
-/// A row of numbers, for finding the greatest one in a range.
+/// A segment tree that finds the maximum value in a range.
 #[derive(Clone, Debug)]
 pub(super) struct Greatest {
-    /// Node n is the greater one of nodes 2n and 2n + 1, and the second half is the row itself. Each number
-    /// is stored with its place.
+    /// Node n holds the maximum of nodes 2n and 2n + 1, and the second half contains the leaves. Each value is
+    /// stored with its index.
     tree: Vec<(u64, usize)>,
 }
 
 impl Greatest {
-    /// A row of `len` zeros.
+    /// Creates a tree of `len` zeros.
     pub(super) fn new(len: usize) -> Self {
         Self { tree: vec![(0, 0); 2 * len] }
     }
@@ -25,7 +25,7 @@ impl Greatest {
         }
     }
 
-    /// The greatest number in a range, and its place.
+    /// Returns the maximum value in a range, and its index.
     pub(super) fn of(&self, places: Range<usize>) -> (u64, usize) {
         let half = self.tree.len() / 2;
         let (mut from, mut until, mut greatest) = (places.start + half, places.end + half, (0, 0));
@@ -44,22 +44,22 @@ impl Greatest {
     }
 }
 
-/// A row of places that counts how many times each is covered.
+/// A segment tree that counts how many intervals cover each index.
 #[derive(Clone, Debug)]
 pub(super) struct Covers {
-    /// Node n has nodes 2n and 2n + 1 below it, and the second half has one node per place. A node stores two
-    /// numbers, both relative to the place before its first one: the cover of its last place, and the
-    /// smallest cover of its places.
+    /// Node n has the children 2n and 2n + 1, and the second half contains the leaves. Each node stores the count
+    /// at the last index of its range and the minimum count in its range. Both are relative to the count just
+    /// before the range.
     tree: Vec<(i32, i32)>,
 }
 
 impl Covers {
-    /// A row of `len` places, and one after them, all uncovered.
+    /// Creates a tree with `len` indices and a sentinel after them, all uncovered.
     pub(super) fn new(len: usize) -> Self {
         Self { tree: vec![(0, 0); 2 * (len + 1).next_power_of_two()] }
     }
 
-    /// Changes the cover of a range by `times`. The extra place at the end must not be in it.
+    /// Adds `times` to the count of every index in a range. The range must not include the sentinel.
     pub(super) fn add(&mut self, places: Range<usize>, times: i32) {
         if !places.is_empty() {
             self.step(places.start, times);
@@ -78,7 +78,7 @@ impl Covers {
         }
     }
 
-    /// The first uncovered place at or after `from`.
+    /// Returns the first uncovered index at or after `from`.
     pub(super) fn first_bare(&self, from: usize) -> usize {
         self.find(1, 0..self.tree.len() / 2, from, 0).unwrap_or(from)
     }

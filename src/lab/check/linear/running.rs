@@ -1,10 +1,10 @@
-//! The verdict on a run, updated after every call and every return.
+//! An online linearizability checker, which updates its verdict after every invocation and return.
 //!
-//! Each object has its possible [configurations](super::configurations), and each register has its
-//! [zones](super::zones). The configurations decide whenever few operations overlap. The zones decide however
-//! many overlap, provided that the written values are distinct. If neither can decide, the object is
-//! undecided until an answer reveals its contents, or, if it consists of several keys, until no operation is
-//! under way. Other objects are not affected.
+//! It combines two methods. Tracking an object's possible [configurations](super::configurations) works if few
+//! operations overlap. Tracking a register's [zones](super::zones) works for any number of overlapping operations,
+//! provided that the written values are distinct. If neither works, the object is undecided until a response
+//! reveals its contents or, for an object with several keys, until no operation is pending. Other objects are not
+//! affected.
 
 use super::configurations::{Configurations, Pending, Standing};
 use super::explained::explained_briefly;
@@ -14,30 +14,30 @@ use super::zones::{Fits, Zones};
 use super::{Answer, Call, Datum, Doing, Model, Object};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The verdict on a run so far.
+/// Whether the history observed so far is linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SoFar {
-    /// There is an order that explains all answers so far.
+    /// Some order of the operations explains all responses so far.
     Linearizable,
-    /// Unknown: a decision would take too long, because too many operations on an object overlap.
+    /// The check is inconclusive, because too many operations on one object overlap.
     Undecided,
-    /// There is no such order, and later events cannot change this.
+    /// The history is not linearizable, and later events cannot change this.
     Not,
 }
 
-/// The state of the check for one object: one key, or several that belong together.
+/// The checker's state for one object, which is a key or a group of keys that are written together.
 #[derive(Clone, Debug)]
 struct Track {
     run: Configurations,
-    /// The operations on it, by their indices.
+    /// The indices of the operations on this object.
     places: Vec<u32>,
-    /// The event of the last return of an operation that may have changed it.
+    /// The event number of the last return of an operation that may have changed the object.
     changed: u64,
-    /// The operation that was called when no other was under way, as long as no other is called.
+    /// The pending operation, if it has not overlapped any other operation so far.
     alone: Option<u32>,
-    /// The reason why there is no order, once this is known.
+    /// What is known about the violation, once the object is found not to be linearizable.
     why: Option<Why>,
-    /// The operation whose answer let the check start again last, and the value that it showed.
+    /// The operation whose response last allowed the check to restart, and the value that it revealed.
     shown: Option<(u32, Datum)>,
 }
 
@@ -47,7 +47,8 @@ impl Track {
         Self { run, places: Vec::new(), changed: 0, alone: None, why: None, shown: None }
     }
 
-    /// Takes over what the zones of a register say about an operation that ended.
+    /// Applies the result of the fast check for unique values (the zone check) to a finished operation. Records a
+    /// conflict, or disables that check if a value was duplicated.
     fn hear(&mut self, zones: &mut Option<Zones>, said: Option<Fits>, place: u32) {
         match said {
             None | Some(Ok(Ok(()))) => {}
@@ -59,10 +60,10 @@ impl Track {
     }
 }
 
-/// Checks a run while it goes on.
+/// Checks a history for linearizability while it is being recorded.
 ///
-/// Events are passed on in the order in which they happen. This order counts, not their times, which only
-/// serve to tell when an operation takes effect.
+/// Events must be reported in the order in which they happen. Only this order affects the verdict. Their times are
+/// only used to report when each operation takes effect.
 ///
 /// ```
 /// use quorate_lab::check::linear::{Answer, Datum, Doing, Lineariser, Model, Object, SoFar};
@@ -80,38 +81,42 @@ impl Track {
 pub struct Lineariser {
     object: Object,
     keys: BTreeMap<u32, Track>,
-    /// Keys that form one object with another key, which stands for the object.
+    /// Maps each key that was merged into another key's object to the key that represents that object.
     joined: BTreeMap<u32, u32>,
-    /// The zones of each register; `None` while the values written to it are not distinct.
+    /// For each key, the state of the fast check for registers with unique values, or `None` while the key's
+    /// written values are not distinct.
     registers: BTreeMap<u32, Option<Zones>>,
     calls: Vec<Call>,
-    /// The times of all events, by number. For each operation, the numbers of its call and its return.
+    /// The time of each event, indexed by event number. `event_numbers` holds the numbers of each operation's
+    /// invocation and return.
     pub(super) moments: Vec<u64>,
     numbers: Vec<(u64, Option<u64>)>,
     /// Whether each operation turned out not to have happened.
     pub(super) void: Vec<bool>,
-    /// The largest number of parts that may be copied at a return.
+    /// The work limit for handling one invocation or response, measured as the total size of the search states copied.
     effort: u64,
     copied: u64,
-    /// The objects that are undecided now.
+    /// The objects for which the check is currently inconclusive.
     undecided: BTreeSet<u32>,
     is_broken: bool,
 }
 
-/// The default number of parts that may be copied at a return. This takes a few ms at most.
+/// The default limit on the linearizability checker's work for one response, measured as the total size of the
+/// search states copied. This takes a few milliseconds at most.
 pub const EFFORT_MAX: u64 = 1 << 13;
 
-/// The largest number of operations under way with which a lost check is started again.
+/// An inconclusive check is only restarted if at most this many operations are pending.
 const FEW: usize = 8;
 
 impl Lineariser {
-    /// A checker before any call.
+    /// Creates a checker with an empty history and the default work limit.
     #[must_use]
     pub fn new(object: Object) -> Self {
         Self::with(object, EFFORT_MAX)
     }
 
-    /// A checker that may copy this number of parts of configurations at a return.
+    /// Creates a checker that may copy search states of total size `work_per_event_max` for each invocation or
+    /// response.
     #[must_use]
     pub fn with(object: Object, effort: u64) -> Self {
         Self {
@@ -130,7 +135,7 @@ impl Lineariser {
         }
     }
 
-    /// Records a call of a process. Returns the number of the operation: its index in the order of the calls.
+    /// Records an invocation by `process`, and returns the operation's index in invocation order.
     pub fn called(&mut self, at: u64, process: u32, key: u32, doing: Doing) -> u32 {
         if let Doing::Both { other, .. } = doing {
             self.join(key, other);
@@ -157,7 +162,7 @@ impl Lineariser {
         place
     }
 
-    /// An operation with the numbers of its events in place of their times, because their order counts.
+    /// Returns an operation with its times replaced by event numbers, because only the order of events matters.
     fn numbered_call(&self, place: u32) -> Call {
         let (call, (called, returned)) = (self.calls[place as usize], self.numbers[place as usize]);
         let returned = call.returned.zip(returned).map(|((_, told), at)| (at, told));
@@ -168,8 +173,7 @@ impl Lineariser {
         self.joined.get(&key).copied().unwrap_or(key)
     }
 
-    /// Joins two keys, with all keys that they were joined with before, into one object. All operations on
-    /// these keys are checked again together.
+    /// Merges the objects of two keys into one, and rechecks all of their operations together.
     fn join(&mut self, one: u32, other: u32) {
         let (one, other) = (self.known_as(one), self.known_as(other));
         if one == other {
@@ -208,8 +212,7 @@ impl Lineariser {
         self.judge(one);
     }
 
-    /// Records the return of an operation with its answer. If the operation is not
-    /// under way, nothing changes.
+    /// Records that an operation returned with the given response. Does nothing if the operation is not pending.
     pub fn returned(&mut self, at: u64, place: u32, told: Answer) -> SoFar {
         let now = self.moments.len() as u64;
         let Some(call) = self.under_way(place) else { return self.so_far() };
@@ -225,7 +228,7 @@ impl Lineariser {
             let said = zones.as_mut().map(|known| known.returned(&self.object, place, &call, told, now));
             track.hear(zones, said, place);
         }
-        // A check that becomes lost at this event can start again only at a later one.
+        // A check that becomes inconclusive at this event can only restart at a later event.
         let is_lost = track.run.standing() == Standing::Lost;
         track.run.returned(&mut self.object, place, told, self.effort, &mut self.copied);
         if track.run.standing() == Standing::Broken {
@@ -265,7 +268,7 @@ impl Lineariser {
         self.so_far()
     }
 
-    /// Records that an operation did not happen. If the operation is not under way, nothing changes.
+    /// Records that an operation was rejected and had no effect. Does nothing if the operation is not pending.
     pub fn refused(&mut self, place: u32) -> SoFar {
         let Some(call) = self.under_way(place).copied() else { return self.so_far() };
         self.void[place as usize] = true;
@@ -308,7 +311,7 @@ impl Lineariser {
         }
     }
 
-    /// The verdict so far.
+    /// Returns whether the history recorded so far is linearizable.
     #[must_use]
     pub fn so_far(&self) -> SoFar {
         match (self.is_broken, self.undecided.is_empty()) {
@@ -318,7 +321,7 @@ impl Lineariser {
         }
     }
 
-    /// The object that is checked.
+    /// Returns the shared object, such as a register, that the history is checked against.
     #[must_use]
     pub const fn object(&self) -> &Object {
         &self.object
@@ -330,14 +333,14 @@ impl Lineariser {
         &self.calls
     }
 
-    /// The number of parts of configurations copied so far, which is most of the work.
+    /// Returns the total size of the search states copied so far, which accounts for most of the checker's work.
     #[must_use]
     pub const fn copied(&self) -> u64 {
         self.copied
     }
 
-    /// For each operation, the earliest moment at which it can take effect in an order that explains the
-    /// answers. `None` if it has not happened yet, or if there is no order for its key, or none is known.
+    /// Returns each operation's earliest linearization point in a valid order. An entry is `None` if the operation
+    /// has not taken effect yet, or if no valid order is known for its key.
     #[must_use]
     pub fn points(&self) -> Vec<Option<u64>> {
         let mut points = vec![None; self.calls.len()];
@@ -347,13 +350,13 @@ impl Lineariser {
         points
     }
 
-    /// An order of all operations that have happened so far, sorted by the moments of [`Lineariser::points`].
+    /// Returns the operations that have taken effect so far, sorted by their times in [`Lineariser::points`].
     #[must_use]
     pub fn order(&self) -> Vec<u32> {
         self.timed().into_iter().map(|(_, place)| place).collect()
     }
 
-    /// The operations in order, each with the moment at which it takes effect.
+    /// Returns the time at which each operation takes effect and its index, in linearization order.
     fn timed(&self) -> Vec<(u64, u32)> {
         let (mut timed, calls) = (Vec::new(), self.numbered());
         for (object, track) in &self.keys {
@@ -374,18 +377,18 @@ impl Lineariser {
         timed
     }
 
-    /// The calls with the numbers of their events in place of their times, because their order counts.
+    /// Returns all operations with their times replaced by event numbers, because only the order of events matters.
     pub(super) fn numbered(&self) -> Vec<Call> {
         (0..self.calls.len() as u32).map(|place| self.numbered_call(place)).collect()
     }
 
-    /// The operations on an object, without those that did not happen.
+    /// Returns the indices of the operations on an object, excluding rejected ones.
     fn happened(&self, track: &Track) -> Vec<u32> {
         track.places.iter().copied().filter(|place| !self.void[*place as usize]).collect()
     }
 
-    /// The failure, if there is one. If several keys have no order, it is the one of the key that broke
-    /// first. This searches again, which takes longer than the verdict.
+    /// Returns the violation, if there is one. If several keys are not linearizable, returns the earliest
+    /// violation. This runs another search, so it is slower than reading the verdict.
     #[must_use]
     pub fn failure(&self) -> Option<Failure> {
         let mut calls = self.numbered();
@@ -396,11 +399,11 @@ impl Lineariser {
             let matters = |place: &u32| {
                 start.is_none_or(|start| calls[*place as usize].returned.is_none_or(|(at, _)| at > start))
             };
-            // Nothing that ended before the check started again matters, unless a contradiction shows it.
+            // Ignore the operations that finished before the check restarted, unless the conflict involves one of them.
             let shown = track.shown.filter(|_| why.clash.iter().flatten().all(matters));
             if let Some((shown, value)) = shown {
                 places.retain(matters);
-                // Its value is as good as written.
+                // Treat the operation that revealed the value as a write of that value.
                 let call = &mut calls[shown as usize];
                 call.doing = Doing::Write(value);
                 call.returned = call.returned.map(|(at, _)| (at, Answer::Done));
@@ -416,7 +419,7 @@ impl Lineariser {
     }
 }
 
-/// The registers that an operation concerns.
+/// Returns the keys that an operation accesses.
 fn registers(call: &Call) -> impl Iterator<Item = u32> + use<> {
     let other = if let Doing::Both { other, .. } = call.doing { Some(other) } else { None };
     std::iter::once(call.key).chain(other.filter(|other| *other != call.key))

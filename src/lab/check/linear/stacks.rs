@@ -1,13 +1,13 @@
-//! The contents of stacks, numbered such that equal contents have the same number.
+//! Interns the states of a stack, so that equal contents have the same ID.
 //!
-//! The contents are stored as the top value and the number of the contents below it, so a step costs the same
-//! however high the stack is.
+//! A state is stored as its top value and the ID of the stack below it, so the cost of a step does not depend on
+//! the stack's height.
 
 use super::Datum;
 use std::collections::BTreeMap;
 
-/// All contents so far. Number 0 is the empty stack; number n + 1 is the entry n: the contents
-/// below, and the value on top.
+/// All stack states seen so far. ID 0 is the empty stack. ID n + 1 refers to entry n, which holds the ID of the
+/// stack below and the top value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Stacks {
     contents: Vec<(u32, Datum)>,
@@ -15,12 +15,12 @@ pub(super) struct Stacks {
 }
 
 impl Stacks {
-    /// The number of different contents, without the empty stack.
+    /// Returns the number of distinct non-empty stacks.
     pub(super) fn len(&self) -> usize {
         self.contents.len()
     }
 
-    /// The contents after a value is put on top.
+    /// Returns the ID of the state after pushing `value` onto `stack`.
     pub(super) fn with(&mut self, stack: u32, value: Datum) -> u32 {
         let next = self.contents.len() as u32 + 1;
         let number = *self.known.entry((stack, value)).or_insert(next);
@@ -30,7 +30,7 @@ impl Stacks {
         number
     }
 
-    /// The top value, and the contents below it; `None` for the empty stack.
+    /// Returns the top value and the ID of the stack below it, or `None` if the stack is empty.
     pub(super) fn taken(&self, stack: u32) -> Option<(Datum, u32)> {
         let (below, value) = *self.contents.get((stack as usize).checked_sub(1)?)?;
         Some((value, below))

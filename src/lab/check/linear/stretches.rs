@@ -1,8 +1,9 @@
-//! The operations on one object, checked stretch by stretch after the search for a whole order was given up.
+//! A fallback that checks an object's history segment by segment, after the search for a complete linearization has
+//! exhausted its budget.
 //!
-//! A few dozen overlapping operations that the search cannot order leave the whole history undecided,
-//! although the answers after them may well contradict each other. So the events are checked once more in the
-//! order of time by a [`Lineariser`], which starts anew as soon as an answer reveals what the object holds.
+//! A few dozen overlapping operations can make the search inconclusive, even if later responses clearly contradict
+//! each other. The events are therefore checked again in chronological order by a [`Lineariser`], which restarts as
+//! soon as a response reveals the object's state.
 
 use super::moments::Event;
 use super::running::{Lineariser, SoFar};
@@ -10,39 +11,40 @@ use super::verdict::Failure;
 use super::{Answer, Call, Object};
 use std::collections::BTreeMap;
 
-/// The number of parts of configurations that may be copied at a return. This takes a tenth of a ms.
+/// The limit on the checker's work for one response, measured as the total size of the search states copied. This
+/// takes about 0.1 ms.
 const EFFORT: u64 = 1 << 11;
-/// The number of parts that are copied in the time in which a search examines an operation.
+/// Converts the online checker's cost of copying search states to budget units. One budget unit is the cost of
+/// examining one operation.
 const PARTS: u64 = 16;
 
-/// A stretch of the operations on an object that was neither explained nor refuted.
+/// A range of an object's history for which the linearizability check was inconclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Doubt {
-    /// The call or return from which on too many orders were possible.
+    /// The invocation or return at which there became too many possible orders.
     pub from: Event,
-    /// The return that showed what the object holds; `None` if none did.
+    /// The return that revealed the object's state again, or `None` if the range extends to the end of the history.
     pub until: Option<Event>,
 }
 
-/// The result for one object.
+/// The result of checking one object segment by segment.
 pub(super) enum Ended {
-    /// An order explains all answers.
+    /// An order of the operations that explains all responses.
     Order(Vec<u32>),
-    /// Some stretches are undecided; the others have an order.
+    /// These ranges are inconclusive, and the rest of the history is linearizable.
     Doubts(Vec<Doubt>),
-    /// There is no order.
+    /// No valid order exists.
     Not(Failure),
 }
 
-/// A check of one object that goes through its events.
+/// Feeds one object's events to an online checker, and records the ranges in which it is inconclusive.
 pub(super) struct Stretches {
     run: Lineariser,
-    /// The calls and returns in the order of time, the latest first.
+    /// The unprocessed events as (time, operation index, response), latest first. An invocation has no response.
     events: Vec<(u64, u32, Option<Answer>)>,
-    /// The operations by their numbers in the run, and these numbers by operation.
+    /// Maps an operation's index in the checker to its index in the history. `checker_indices` is the inverse.
     places: Vec<u32>,
     numbers: BTreeMap<u32, u32>,
-    /// The number of operations under way.
     open: u64,
     doubts: Vec<Doubt>,
 }
@@ -71,7 +73,8 @@ impl Stretches {
         self.events.is_empty() || self.run.so_far() == SoFar::Not
     }
 
-    /// Continues for about `looks` operations examined. Returns the number of those that it examined.
+    /// Processes events until about `work_limit` is spent, and returns the work done. Both are measured in
+    /// operations examined.
     pub(super) fn advance(&mut self, calls: &[Call], looks: u64) -> u64 {
         let mut spent = 0;
         while spent < looks && self.run.so_far() != SoFar::Not {
@@ -91,13 +94,13 @@ impl Stretches {
                 }
             }
             self.note(Event { at, place, is_return: told.is_some() });
-            // Each event looks through all that is under way.
+            // Each event scans all pending operations.
             spent += 1 + (self.run.copied() - before + self.open) / PARTS;
         }
         spent
     }
 
-    /// Notes where a doubt begins and ends.
+    /// Starts or ends an inconclusive range if the verdict changed at this event.
     fn note(&mut self, event: Event) {
         let open = self.doubts.last_mut().filter(|last| last.until.is_none());
         match (self.run.so_far() == SoFar::Undecided, open) {
@@ -107,7 +110,8 @@ impl Stretches {
         }
     }
 
-    /// The result so far. Events that are left make the rest of the history undecided.
+    /// Returns the linearizability result for the object. Any unprocessed part of the history is reported as
+    /// inconclusive.
     pub(super) fn end(mut self) -> Ended {
         let whole = |numbers: Vec<u32>| -> Vec<u32> {
             numbers.into_iter().map(|number| self.places[number as usize]).collect()

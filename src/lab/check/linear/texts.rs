@@ -1,28 +1,27 @@
-//! Interned texts: the values, keys and processes of a history.
+//! Interns the strings that name the values, keys and processes of a history.
 //!
-//! A history may have a million of them, and each check clones them. So they share one buffer, instead of having an
-//! allocation each.
+//! A history may contain a million strings, and each check clones them, so they share one buffer instead of being
+//! allocated separately.
 
 use super::part::Hashes;
 use hashbrown::HashTable;
 use std::hash::BuildHasher;
 
-/// Marks a gap in [`Texts::integers`].
+/// Marks an unused entry in [`Texts::id_by_integer`].
 const ABSENT: u32 = u32::MAX;
 
-/// Texts with numbers, in the order in which they were added. They are the values of objects whose
-/// values are not just numbers.
+/// A string interner that assigns IDs in insertion order. It holds an object's non-numeric values.
 #[derive(Clone, Debug, Default)]
 pub struct Texts {
     list: List,
-    /// The numbers of texts that are small integers, by their value. Most histories count their processes, keys and
-    /// values upwards, and a hash table would miss the processor's cache for each new value.
+    /// The IDs of strings that are small integers, indexed by their value. Most histories number their processes,
+    /// keys and values sequentially, and a hash table would cause a CPU cache miss for each new value.
     integers: Vec<u32>,
-    /// The number of each other text, by the text's hash.
+    /// The IDs of all other strings, keyed by the string's hash.
     numbers: HashTable<u32>,
 }
 
-/// Texts, one after the other.
+/// A list of strings stored in a single buffer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct List {
     joined: String,
@@ -37,7 +36,7 @@ impl List {
     }
 }
 
-/// The value of a text of up to seven digits without leading zeros.
+/// Parses a string of up to seven digits with no leading zeros.
 fn integer(text: &str) -> Option<usize> {
     if text.is_empty() || text.len() > 7 || text.len() > 1 && text.starts_with('0') {
         return None;
@@ -46,7 +45,7 @@ fn integer(text: &str) -> Option<usize> {
 }
 
 impl Texts {
-    /// The number of a text, which is added if it is new.
+    /// Returns the ID of a string, adding the string if it is new.
     pub fn number(&mut self, text: &str) -> u32 {
         let integer = integer(text);
         self.listed(integer).or_else(|| self.hashed(text)).unwrap_or_else(|| self.add(text, integer))
@@ -56,7 +55,7 @@ impl Texts {
         let number = self.len() as u32;
         self.list.joined.push_str(text);
         self.list.ends.push(self.list.joined.len());
-        // The limit keeps the gaps in proportion to the number of texts.
+        // This limit keeps the table's size proportional to the number of strings.
         if let Some(integer) = integer.filter(|integer| *integer < 1_024 + 8 * self.len()) {
             self.integers.resize(self.integers.len().max(integer + 1), ABSENT);
             self.integers[integer] = number;
@@ -67,7 +66,7 @@ impl Texts {
         number
     }
 
-    /// The number of a text; `None` if it was not added.
+    /// Returns the ID of a string, or `None` if it has not been added.
     #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
         self.listed(integer(text)).or_else(|| self.hashed(text))
@@ -84,19 +83,19 @@ impl Texts {
         self.numbers.find(Hashes.hash_one(text), |number| self.get(*number) == Some(text)).copied()
     }
 
-    /// The text with this number; `None` if there is none.
+    /// Returns the string with the given ID, if there is one.
     #[must_use]
     pub fn get(&self, number: u32) -> Option<&str> {
         self.list.get(number)
     }
 
-    /// The number of texts.
+    /// Returns the number of strings.
     #[must_use]
     pub fn len(&self) -> usize {
         self.list.ends.len()
     }
 
-    /// Whether there are no texts.
+    /// Returns whether no strings have been added.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.list.ends.is_empty()

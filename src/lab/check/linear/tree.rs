@@ -1,15 +1,15 @@
-//! The sequential specification of a small file system: the item at each path.
+//! The sequential specification of a small file system, whose state maps each path to an item.
 
 use super::shapes::{Shape, held, hold};
 use super::{Answer, Datum};
 use crate::model::{Path, TreeOp};
 
-/// An item: a directory, an empty file, or, from `VALUE` on, a file with a value.
+/// An item is encoded as `DIRECTORY`, as `EMPTY_FILE`, or as `FILE_VALUE_OFFSET` plus the value that the file contains.
 const DIR: u64 = 0;
 const EMPTY: u64 = 1;
 const VALUE: u64 = 2;
 
-/// Executes an operation. Returns the tree after it, if it changes the tree, and the answer.
+/// Applies an operation. Returns the new tree, if the operation modified it, and the response.
 pub(super) fn apply(tree: &[(u32, u64)], op: TreeOp) -> (Option<Shape>, Answer) {
     let after = match op {
         TreeOp::List(path) => return (None, list(tree, path)),
@@ -65,8 +65,8 @@ fn with(tree: &[(u32, u64)], path: Path, item: u64) -> Option<Shape> {
     Some(after)
 }
 
-/// The tree after a file, or a directory with its contents, is moved. `None` if this is impossible: the
-/// target lies in the source, is taken, has no directory, or is too deep.
+/// Returns the tree after moving a file or a directory with its contents. Returns `None` if the source does not
+/// exist, or if the target is inside the source, already exists, has no parent directory or is too deep.
 fn renamed(tree: &[(u32, u64)], from: Path, to: Path) -> Option<Shape> {
     let item = held(tree, from.0.into())?;
     if to.is_under(from) {

@@ -1,43 +1,42 @@
-//! The verdict on a history, and the limits of the search for it.
+//! The verdict and the budget of a linearizability check.
 
-/// The limits of a check. When one of them is reached, it gives up.
+/// The resource limits of a linearizability check. The check gives up when either limit is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// The number of operations examined, over all keys.
+    /// The maximum number of operations that the search may examine, across all keys.
     pub looks: u64,
-    /// The memory for the search on one key, in words of 8 bytes.
+    /// The maximum memory for the search on one key, in 8-byte words.
     pub words: u64,
 }
 
 impl Default for Budget {
-    /// Enough for a second or two, and 256 MiB.
+    /// Allows a second or two of searching and 256 MiB of memory.
     fn default() -> Self {
         Self { looks: 8_000_000, words: 1 << 25 }
     }
 }
 
-/// The resource that ran out.
+/// The resource limit that stopped a linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// [`Budget::looks`].
+    /// The limit on the number of operations examined, [`Budget::looks`].
     Looks,
-    /// [`Budget::words`].
+    /// The memory limit, [`Budget::words`].
     Memory,
 }
 
-/// The verdict on a history.
+/// Whether a history is linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// There is an order that explains every answer.
+    /// Some order of the operations explains every response.
     Linearizable {
-        /// The operations in this order, by their indices in the list. Operations that never returned and
-        /// need not have happened are left out.
+        /// The indices of the operations, in linearization order. Operations that never returned and need not have
+        /// happened are omitted.
         order: Vec<u32>,
-        /// For each operation of the list, the earliest moment at which it can take effect in this order;
-        /// `None` if it is not in the order.
+        /// For each operation, the earliest time at which it can take effect in this order, or `None` if it is omitted.
         points: Vec<Option<u64>>,
     },
-    /// There is no such order.
+    /// The history is not linearizable.
     Not(Failure),
     /// The budget was used up before a decision was reached.
     Undecided,
@@ -46,21 +45,21 @@ pub enum Verdict {
 /// The reason why a history is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The key whose operations have no order.
+    /// The key whose history is not linearizable.
     pub key: u32,
-    /// The operation whose return makes an order impossible: all answers on this key
-    /// before it can be explained.
+    /// The index of the first operation whose response cannot be explained. The key's history is linearizable until
+    /// this operation returns.
     pub stuck: u32,
-    /// An order of the operations on this key just before that return. For a set, only of those on the same
-    /// value as the operation.
+    /// A linearization of the key's operations just before the failing operation returns. For a set, it only
+    /// includes the operations on the same element.
     pub prefix: Vec<u32>,
-    /// Operations that contradict each other, the earliest call first: no order explains their answers,
-    /// whenever and however often the others took effect. The set is as small as could be found, and
-    /// contains [`Failure::stuck`]. After a stretch that could not be decided, operations that ended before it
-    /// count as over.
+    /// Operations that contradict each other, in invocation order. No order explains their responses, no matter
+    /// when or how often the other operations took effect. The set is the smallest that was found, and includes
+    /// [`Failure::stuck`]. If the violation follows an inconclusive range, operations that ended before the check
+    /// restarted are not considered.
     pub unordered: Vec<u32>,
-    /// Whether the place is certain. If not, finding it would have taken too long. Then no order of the whole
-    /// history was found that goes past [`Failure::stuck`], and [`Failure::unordered`] are just the
+    /// Whether the violation was located exactly. If this is false, the budget ran out first. In that case,
+    /// [`Failure::stuck`] is the furthest point that the search reached, and [`Failure::unordered`] lists the
     /// operations that overlap it.
     pub is_exact: bool,
 }

@@ -3,19 +3,19 @@
 use super::{Answer, Call, Datum, Doing, Failure, Model};
 use crate::model::{Lang, said};
 
-/// Names for the processes, keys and values that a history only numbers.
+/// Provides display names for the numeric processes, keys and values in a history.
 pub trait Names {
-    /// The name of a process: `P3`, `c1`.
+    /// Returns the name of a process, such as `P3` or `c1`.
     fn process(&self, process: u32) -> String;
-    /// The name of a key; `None` if there is only one, without a name.
+    /// Returns the name of a key, or `None` if the history has a single unnamed key.
     fn key(&self, key: u32) -> Option<String>;
     /// The name of a value.
     fn value(&self, value: Datum) -> String;
-    /// The time span of an operation, to be put in brackets: `lines 3–5`, `640–655 ms`.
+    /// Describes when an operation happened, for display in parentheses, such as `lines 3–5` or `640–655 ms`.
     fn span(&self, place: u32, lang: Lang) -> String;
 }
 
-/// An operation and its answer in words, without the process: `read 3`, 读到 3.
+/// Describes an operation and its response without naming the process, such as `read 3` (in Chinese, 读到 3).
 #[must_use]
 pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String {
     let value = |value| names.value(value);
@@ -93,7 +93,7 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
     }
 }
 
-/// A take from a queue or a stack with its answer.
+/// Describes a dequeue or pop and its response.
 fn taken(told: Option<Answer>, model: Model, names: &dyn Names, lang: Lang) -> String {
     let is_stack = model == Model::Stack;
     match told {
@@ -112,7 +112,7 @@ fn taken(told: Option<Answer>, model: Model, names: &dyn Names, lang: Lang) -> S
     }
 }
 
-/// An operation on a value of a set with its answer.
+/// Describes a set operation and its response.
 fn looked_up(doing: Doing, told: Option<Answer>, value: &str, lang: Lang) -> String {
     let is_told = told.map(|told| told == Answer::Done);
     match (doing, is_told) {
@@ -132,11 +132,11 @@ fn looked_up(doing: Doing, told: Option<Answer>, value: &str, lang: Lang) -> Str
     }
 }
 
-/// The number of operations that a sentence names; the others are only counted.
+/// The maximum number of conflicting operations listed in an explanation. The rest are only counted.
 const SHOWN: usize = 6;
 
 impl Failure {
-    /// A sentence that explains why there is no order, with the operations and values.
+    /// Explains why the history is not linearizable, naming the operations and values involved.
     #[must_use]
     pub fn sentence(&self, calls: &[Call], model: Model, names: &dyn Names, lang: Lang) -> String {
         let whole = |place: u32| {
@@ -152,7 +152,7 @@ impl Failure {
         }
     }
 
-    /// The sentence without the key. `whole` describes an operation.
+    /// Explains the violation without naming the key. `describe_op` describes the operation at an index.
     fn told(&self, whole: &dyn Fn(u32) -> String, lang: Lang) -> String {
         let what = whole(self.stuck);
         if !self.is_exact {

@@ -1,39 +1,40 @@
-//! A register whose written values are all distinct, decided in log-linear time (Gibbons and Korach, *Testing
-//! Shared Memories*, 1997, §4).
+//! Checks the history of a register in log-linear time, provided that all written values are distinct (Gibbons and
+//! Korach, *Testing Shared Memories*, 1997, §4).
 //!
 //! Problem: the order of overlapping writes is unknown, and there are too many orders to try.
 //!
-//! Idea: the operation that writes a value and those that see it form a *cluster*. No other value interrupts
-//! it, because no value comes back. A compare-and-set, an append that was read, and the proposal that was
-//! decided come right after the value that they found; such clusters form a *chain*. Only two moments of a
-//! chain matter: the first return in it, by which it has begun, and the last call in it, up to which it goes
-//! on. Between them lies its *zone*. A chain must come before another if it has begun before the other's last
-//! call. So there is an order if and only if no two chains must each come before the other, and then the
-//! chains can be ordered by the beginnings of their zones. As a history grows, zones only become wider, so
-//! each event costs only a comparison with the neighbours.
+//! Idea: the operation that writes a value and the operations that observe it form a *cluster*. A cluster is
+//! contiguous in any valid order, because no value is written twice. A compare-and-set, an append that was read, or
+//! a decided proposal directly follows the value that it found, which links clusters into a *chain*. Only two times
+//! matter for a chain: its first return, by which it must have begun, and its last invocation, before which it
+//! cannot end. The interval between them is its *zone*. A chain must precede another if its first return is before
+//! the other's last invocation. The history is linearizable if and only if no two chains must each precede the
+//! other, and the chains can then be sorted by the start of their zones. Zones only widen as the history grows, so
+//! each event only needs a comparison with the neighbouring zones.
 //!
-//! What is left out: a compare-and-set that found *another* value does not show which one. Such answers are
-//! kept as doubts until they fit in every order.
+//! Limitation: a failed compare-and-set does not reveal which value it found. It stays unresolved until it is
+//! consistent with every possible order.
 
 use super::appends::{Appends, Repeated};
 use super::{Answer, Call, Datum, Doing, Model, Object};
 use std::collections::BTreeMap;
 
-/// A moment, and the operation that was called or returned at it.
+/// An event time, and the operation that was invoked or returned at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Mark {
     at: u64,
     place: u32,
 }
 
-/// Stands for no operation, no cluster or no chain.
+/// A sentinel for a missing index into the operations, the value clusters or the cluster chains.
 const NONE: u32 = u32::MAX;
 const START: Mark = Mark { at: 0, place: NONE };
-/// The number of doubts that are checked whenever a value is seen.
+/// The number of most recent unresolved compare-and-sets that are rechecked whenever a value is observed.
 const RECENT: usize = 64;
 const NEVER: Mark = Mark { at: u64::MAX, place: NONE };
 
-/// The value that must have been present just before another one.
+/// The value that the register must have held immediately before a write, such as the expected value of a
+/// compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Needs {
     Nothing,
@@ -41,13 +42,14 @@ enum Needs {
     Cluster(u32),
 }
 
-/// A value, with the operations that write it and see it.
+/// A value, with the operations that write and observe it.
 #[derive(Clone, Copy, Debug)]
 struct Cluster {
-    /// The operation that writes it, and the time of its call.
+    /// The operation that writes the value, and its invocation time.
     writer: Mark,
     needs: Needs,
-    /// The chain of the cluster; [`NONE`] as long as it is not certain that the value was written.
+    /// The index of the chain of directly consecutive values that contains this value, or [`NO_INDEX`] until the
+    /// value is known to have been written.
     chain: u32,
     before: u32,
     after: u32,
@@ -55,7 +57,8 @@ struct Cluster {
     first: Mark,
     /// The last call of an operation that writes or sees the value.
     last: Mark,
-    /// The first return of such an operation in any later cluster of the chain.
+    /// The earliest return of an operation on a value that follows this value in its chain. By then, this value
+    /// must have been overwritten.
     over: Mark,
 }
 
@@ -74,7 +77,8 @@ impl Cluster {
     }
 }
 
-/// A sequence of clusters that directly follow each other.
+/// A sequence of register values that must directly follow each other, for example because of compare-and-sets,
+/// with the time bounds of their operations.
 #[derive(Clone, Copy, Debug)]
 struct Chain {
     head: u32,
@@ -82,7 +86,7 @@ struct Chain {
     last: Mark,
 }
 
-/// A compare-and-set that found another value than that of the cluster `not`.
+/// A compare-and-set that failed because the register did not hold the value of `expected_cluster`.
 #[derive(Clone, Copy, Debug)]
 struct Doubt {
     not: u32,
@@ -90,31 +94,35 @@ struct Doubt {
     returned: u64,
 }
 
-/// Operations whose answers contradict each other.
+/// The indices of operations whose responses contradict each other.
 pub(super) type Clash = Vec<u32>;
 
-/// Whether the answers fit, or the operations that contradict each other.
+/// The result of checking a response. The inner error lists conflicting operations, and the outer error means that
+/// the zone check does not apply.
 pub(super) type Fits = Result<Result<(), Clash>, Repeated>;
 
 const FITS: Fits = Ok(Ok(()));
 
-/// The history of a register so far. Moments are the numbers of events.
+/// Incrementally checks that a register with unique written values is linearizable, by comparing the time interval
+/// (zone) that each value occupies. All times are event numbers.
 #[derive(Clone, Debug)]
 pub(super) struct Zones {
     is_once: bool,
     first: Datum,
     known: BTreeMap<Datum, u32>,
-    /// The appends, from the first one on.
+    /// The index of written and appended strings, which is created at the first append.
     appends: Option<Appends>,
-    /// Whether there was a compare-and-set.
+    /// Whether the register's history so far contains a compare-and-set.
     compares: bool,
     clusters: Vec<Cluster>,
     chains: Vec<Chain>,
-    /// The chains whose last call comes after their first return, by this return. Their zones do not overlap.
+    /// The indices of the value chains that must occupy the register for a whole interval, from their first return
+    /// to their last invocation (a forward zone), keyed by that return time. These intervals do not overlap.
     lasting: BTreeMap<u64, u32>,
-    /// The other chains, by their first return.
+    /// The indices of the value chains whose operations all overlap in time (a backward zone), keyed by the time of
+    /// their first return.
     brief: BTreeMap<u64, u32>,
-    /// The appends that have returned and were not read yet, by their return.
+    /// The completed appends that have not been read yet, keyed by return time.
     unread: BTreeMap<u64, u32>,
     doubts: Vec<Doubt>,
     /// Whether there were earlier operations that are not recorded here.
@@ -122,7 +130,7 @@ pub(super) struct Zones {
 }
 
 impl Zones {
-    /// A register with its initial value; `None` if the object is not a register.
+    /// Creates a checker for a register with its initial value, or returns `None` if the object is not a register.
     pub(super) fn new(object: &Object) -> Option<Self> {
         let is_register = matches!(
             object.model(),
@@ -146,21 +154,24 @@ impl Zones {
         })
     }
 
-    /// A register that holds this value, whoever wrote it, while no operation is under way.
+    /// Creates a checker that starts in the middle of a history, when the register holds `value` and no operation
+    /// is pending.
     pub(super) fn holding(object: &Object, value: Datum) -> Option<Self> {
         let mut zones = Self::new(object).filter(|zones| !zones.is_once)?;
         (zones.known, zones.is_late) = (BTreeMap::from([(value, 0)]), true);
         Some(zones)
     }
 
-    /// Records a call.
+    /// Records an invocation. Returns an error if it makes the zone check inapplicable, for example by repeating a
+    /// value.
     pub(super) fn called(&mut self, object: &Object, place: u32, call: &Call) -> Result<(), Repeated> {
         let writer = Mark { at: call.called + 1, place };
         let cluster = self.clusters.len() as u32;
         let (value, needs) = match call.doing {
             Doing::Write(value) if self.is_once => (value, Needs::Value(self.first)),
             Doing::Write(value) | Doing::Both { value, .. } => (value, Needs::Nothing),
-            // A list of appends does not show the text that a compare-and-set found.
+            // Appends and compare-and-sets cannot be combined, because the appends do not show which string a
+            // compare-and-set found.
             Doing::Cas { .. } if self.appends.is_some() => return Err(Repeated),
             Doing::Append(_) if self.compares => return Err(Repeated),
             Doing::Cas { expect, value } => {
@@ -198,7 +209,7 @@ impl Zones {
         self.appends.iter_mut().try_for_each(|appends| appends.write(object, value, cluster))
     }
 
-    /// Records a return, and checks whether the answer fits.
+    /// Records a return and checks that its response is consistent with the history.
     pub(super) fn returned(
         &mut self,
         object: &Object,
@@ -215,7 +226,7 @@ impl Zones {
             (Doing::Write(value) | Doing::Both { value, .. } | Doing::Cas { value, .. }, Answer::Done) => {
                 self.saw(object, value, called, at)
             }
-            // A proposal that lost.
+            // The proposal learned the decided value, which may not be its own.
             (Doing::Write(own), Answer::Value(value)) if self.is_once && value != self.first => {
                 let lost = if own == value { FITS } else { self.refused(object, place, call.doing) };
                 if lost == FITS { self.saw(object, value, called, at) } else { lost }
@@ -234,7 +245,7 @@ impl Zones {
                 self.unread.insert(at, place);
                 Ok(self.is_after_all(at, place))
             }
-            // No register gives this answer.
+            // This response is impossible for a register.
             _ => Ok(Err(vec![place])),
         }
     }
@@ -275,7 +286,8 @@ impl Zones {
         FITS
     }
 
-    /// Whether it is certain that all answers so far fit, because no doubt is left.
+    /// Returns whether the history so far is definitely linearizable, which requires that no failed compare-and-set
+    /// or unread append is unresolved.
     pub(super) fn is_sure(&mut self) -> bool {
         while let Some(doubt) = self.doubts.last() {
             if !self.is_settled(doubt) {
@@ -286,18 +298,18 @@ impl Zones {
         self.unread.is_empty() || self.only_grows()
     }
 
-    /// Drops all doubts, because all answers so far are known to fit from elsewhere.
+    /// Discards the unresolved compare-and-sets, because another check has verified all responses so far.
     pub(super) fn trust(&mut self) {
         self.doubts.clear();
     }
 
-    /// Whether no value is ever overwritten, but only appended to.
+    /// Returns whether the register has only been appended to, and never overwritten.
     fn only_grows(&self) -> bool {
         self.known.len() == 1
     }
 
-    /// Checks an append that returned at `at` and was not read: it must not lie before the last call of the
-    /// initial chain if that chain cannot be overwritten.
+    /// Checks an append that returned at `at` but appears in no read. If the register is never overwritten, it
+    /// conflicts with any read or observed append that was invoked later.
     fn is_after_all(&self, at: u64, place: u32) -> Result<(), Clash> {
         let last = self.chains[0].last;
         if self.only_grows() && at < last.at { Err(vec![place, last.place]) } else { Ok(()) }
@@ -333,7 +345,7 @@ impl Zones {
         }))
     }
 
-    /// Checks the earliest append that has returned and was not read, after a change of a chain.
+    /// Rechecks the earliest completed but unread append after a chain has changed.
     fn lacks_none(&self, chain: u32) -> Result<(), Clash> {
         match self.unread.first_key_value() {
             Some((at, place)) if chain == 0 => self.is_after_all(*at, *place),
@@ -341,8 +353,8 @@ impl Zones {
         }
     }
 
-    /// Marks a value as certainly written, and so all the values that it needs. Returns the latest
-    /// call of their writers.
+    /// Marks a value and all of its required predecessors as definitely written. Returns the latest invocation
+    /// among their writers and `reader`.
     fn wake(&mut self, cluster: u32, reader: Mark) -> Result<Mark, Clash> {
         let (mut path, mut next) = (Vec::new(), cluster);
         while self.clusters[next as usize].chain == NONE {
@@ -354,7 +366,7 @@ impl Zones {
                 Needs::Value(value) => self.known.get(&value).copied(),
             };
             match before {
-                // The values need each other, or the value needed was never written.
+                // Either the predecessors form a cycle, or a required predecessor was never written.
                 Some(_) if path.len() > self.clusters.len() => return Err(vec![reader.place, writer]),
                 None => return Err(clash([reader.place, writer].into_iter())),
                 Some(before) => next = before,
@@ -409,8 +421,8 @@ impl Zones {
         }
     }
 
-    /// Adds the call of an operation to a cluster. No operation of a later cluster may
-    /// have returned before it.
+    /// Records the invocation of an operation that wrote or saw the value `cluster`. Reports a conflict if an
+    /// operation on a later value had already returned.
     fn starts(&mut self, cluster: u32, called: Mark) -> Result<(), Clash> {
         let known = &mut self.clusters[cluster as usize];
         known.last = known.last.max(called);
@@ -418,8 +430,8 @@ impl Zones {
         if over.at < called.at { Err(self.between(cluster, called, over)) } else { Ok(()) }
     }
 
-    /// Adds the return of an operation to a cluster. No operation of an earlier cluster
-    /// may be called after it.
+    /// Records the return of an operation that wrote or saw the value `cluster`. Reports a conflict if an operation
+    /// on an earlier value was invoked afterwards.
     fn ends(&mut self, cluster: u32, returned: Mark) -> Result<(), Clash> {
         let known = &mut self.clusters[cluster as usize];
         known.first = known.first.min(returned);
@@ -436,8 +448,8 @@ impl Zones {
         Ok(())
     }
 
-    /// The contradiction of an operation of a cluster that was called after one of a later cluster of
-    /// the chain had returned.
+    /// Returns the conflicting operations when an operation on the value `cluster` was invoked after an operation
+    /// on one of its successor values had returned.
     fn between(&self, cluster: u32, called: Mark, over: Mark) -> Clash {
         let mut places = vec![called.place, over.place];
         let mut next = cluster;
@@ -452,7 +464,8 @@ impl Zones {
         clash(places.into_iter())
     }
 
-    /// Widens the zone of a chain to include an operation.
+    /// Extends the time interval (zone) of a chain of consecutive values to include an operation. Reports a
+    /// conflict if the chain can no longer be ordered relative to another chain.
     fn widen(&mut self, chain: u32, returned: Mark, called: Mark) -> Result<(), Clash> {
         let before = self.chains[chain as usize];
         let now = Chain { first: before.first.min(returned), last: before.last.max(called), ..before };
@@ -473,19 +486,21 @@ impl Zones {
         Ok(())
     }
 
-    /// A chain that would have to come both before and after a chain with this zone, which must not be in the
-    /// maps itself. Brief chains that returned before `seen` are known to fit.
+    /// Finds a chain of values that would have to come both before and after a chain whose first return is at
+    /// `first` and whose last invocation is at `last`. The latter chain must not be in the zone maps. Backward
+    /// zones that returned before `seen` have already been checked.
     fn against(&self, first: u64, last: u64, seen: u64) -> Option<u32> {
         let is_against = |(_, chain): &(&u64, &u32)| first < self.chains[**chain as usize].last.at;
         let lasting = self.lasting.range(..last).next_back().filter(is_against);
-        // Each of these contradicts the zone, or was under way when it began.
+        // Each backward zone in this range either conflicts with the zone or was in progress when the zone began.
         let from = if first < last { seen.min(last) } else { last };
         let brief = self.brief.range(from..last).rev().find(is_against);
-        // The later chain explains more.
+        // The later chain gives the clearer explanation.
         lasting.max(brief).map(|(_, chain)| *chain)
     }
 
-    /// The operations that determine the ends of a chain's zone, and the writers between them.
+    /// Returns the first operation to return and the last to be invoked in a chain of consecutive values, and the
+    /// writes between them.
     fn ends_of(&self, chain: u32) -> Vec<u32> {
         let Chain { head, first, last } = self.chains[chain as usize];
         let (mut places, mut next, mut ends) = (vec![first.place, last.place], head, 0);
@@ -502,7 +517,7 @@ impl Zones {
 
     /// Handles a compare-and-set that did not find the expected value.
     fn saw_not(&mut self, value: Datum, called: Mark, returned: u64) -> Fits {
-        // A value that no operation has tried to write was not there.
+        // The register cannot have held a value that no operation has tried to write.
         let Some(not) = self.known.get(&value).copied() else { return FITS };
         let doubt = Doubt { not, called, returned };
         if !self.is_settled(&doubt) {
@@ -511,7 +526,8 @@ impl Zones {
         FITS
     }
 
-    /// Whether in no order the value can have been present during the whole time from the call to the return.
+    /// Returns whether a failed compare-and-set is consistent with every order, because the register cannot have
+    /// held the expected value throughout the operation.
     fn is_settled(&self, doubt: &Doubt) -> bool {
         let Doubt { not, called, returned } = *doubt;
         let Cluster { writer, chain, before, over, .. } = self.clusters[not as usize];
@@ -534,7 +550,8 @@ impl Zones {
             || self.brief.range(first..last).any(|(_, other)| *other != chain && is_before(*other))
     }
 
-    /// All clusters that were written, in the order in which the zones begin.
+    /// Returns the cluster indices of all values that were definitely written, in the order in which the register
+    /// held them.
     fn line(&self) -> impl Iterator<Item = u32> + '_ {
         let mut chains: Vec<&Chain> = self.chains.iter().filter(|chain| chain.first != NEVER).collect();
         chains.sort_by_cached_key(|chain| chain.first.min(chain.last));
@@ -542,18 +559,19 @@ impl Zones {
         chains.into_iter().flat_map(move |chain| std::iter::successors(Some(chain.head), next))
     }
 
-    /// The rank of each writer in that order: those with a low one are tried first.
+    /// Maps each write's operation index to the likely position of its value in the register's history. The search
+    /// tries lower positions first.
     pub(super) fn ranks(&self) -> BTreeMap<u32, u32> {
         self.line().map(|cluster| self.clusters[cluster as usize].writer.place).zip(0..).collect()
     }
 
-    /// An order of all operations that happened; `None` if the order of the zones does
-    /// not explain all doubts.
+    /// Returns a linearization of all operations that took effect, or `None` if the order of the zones does not
+    /// explain every response.
     pub(super) fn order(&self, object: &Object, calls: &[Call], places: &[u32]) -> Option<Vec<u32>> {
         if self.is_late {
             return None;
         }
-        // For each cluster, its place in the order, and the time from which its value is present.
+        // For each cluster, its position in the order and the time from which the register holds its value.
         let (mut turns, mut times, mut now) = (vec![NONE; self.clusters.len()], Vec::new(), 0);
         for cluster in self.line() {
             let Cluster { writer, last, .. } = self.clusters[cluster as usize];
@@ -574,7 +592,7 @@ impl Zones {
             let value = match (call.doing, call.returned) {
                 (Doing::Read | Doing::Write(_), Some((_, Answer::Value(value)))) => cluster_of(value),
                 (Doing::Read, Some(_)) => {
-                    // The value that it has read may be one of the appends that come last.
+                    // The read may have seen one of the unread appends, which are ordered last.
                     let is_late = !self.unread.is_empty() && self.chains[0].last.at < at;
                     steps.push((if is_late { times.len() } else { there(at) }, 1, at, *place));
                     continue;
@@ -615,7 +633,7 @@ impl Zones {
     }
 }
 
-/// The operations in order, each once, without the placeholder for the writer of the initial value.
+/// Sorts and deduplicates operation indices, and removes the placeholder for the writer of the initial value.
 fn clash(places: impl Iterator<Item = u32>) -> Clash {
     let mut places: Vec<u32> = places.filter(|place| *place != NONE).collect();
     places.sort_unstable();

@@ -1,4 +1,4 @@
-//! Starts a run from a checkpoint of a similar run, with the state of all checks.
+//! Starts a run from a checkpoint of a similar run, including the state of all property checks.
 //!
 //! Runs that differ only in the time of a fault are equal until it begins, so they can share checkpoints. For this to
 //! work, no node or check may depend on a fault's time before the fault begins. Scripts, and fault variants such as a
@@ -9,10 +9,11 @@ use crate::model::{Standing, Time};
 use crate::sim::Cluster;
 use std::cell::Cell;
 
-/// Moves a new `run` to the last event of the unfinished run `checkpoint`, as if it had been simulated up to there. The two
-/// must come from scenarios without scripts that differ only in the times of faults.
+/// Fast-forwards a new `run` to the last event of the unfinished run `checkpoint`, as if it had been simulated up
+/// to that event. Their scenarios must have no scripts, and may differ only in the times of faults.
 ///
-/// Returns false, and changes nothing, if those times have already made a difference or a check cannot be copied.
+/// Returns false and changes nothing if the different fault times have already affected the run, or if a check
+/// cannot be copied.
 pub fn resume(run: &mut dyn Cluster, checkpoint: &mut dyn Cluster) -> bool {
     let (Some(mut head), Some(mut other)) = (run.head(), checkpoint.head()) else { return false };
     let now = other.now();
@@ -24,7 +25,7 @@ pub fn resume(run: &mut dyn Cluster, checkpoint: &mut dyn Cluster) -> bool {
 impl Monitor {
     /// Returns a monitor with the guarantees and deadlines of this one, and the observations that `other` has made until `now`.
     fn resumed(&self, other: &Self, now: Time) -> Option<Self> {
-        // No deadline runs before the faults have stopped, so until then the time at which they stop has had no effect.
+        // Deadlines only start in the recovery phase, so its start time has no effect until it is reached.
         if now >= self.calm.from.min(other.calm.from) {
             return None;
         }

@@ -1,8 +1,8 @@
-//! The events of a bounded environment, packed as actions.
+//! Encodes the events of a bounded environment as explorer actions.
 
 use crate::explore::system::Action;
 
-/// The kind of an event.
+/// The kind of an event that the model checker can choose next, such as a delivery or a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Deliver,
@@ -17,8 +17,7 @@ pub(super) enum Kind {
 const KINDS: [Kind; 7] =
     [Kind::Deliver, Kind::Timeout, Kind::Request, Kind::Crash, Kind::Restart, Kind::Lose, Kind::Duplicate];
 
-/// Marks a request as a read, in the place where other events have a message or a timer. Other
-/// requests have 0 there.
+/// The payload that marks a client request as a read in a packed action. Other requests have the payload 0.
 pub(super) const READS: u32 = 1;
 
 /// Packs a kind, a node, and a message or a timer into a single number.

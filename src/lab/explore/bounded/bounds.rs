@@ -2,38 +2,38 @@
 
 use crate::model::{ClientId, Command, Key, Op, RequestId};
 
-/// The largest total number of each kind of event in a run.
+/// The maximum number of events of each kind in an explored run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// Messages that are lost.
+    /// The maximum number of lost messages.
     pub losses: u8,
-    /// Messages that are duplicated.
+    /// The maximum number of duplicated messages.
     pub duplicates: u8,
-    /// Crashes. A node that is down may restart at any time.
+    /// The maximum number of crashes. A crashed node may restart at any time.
     pub crashes: u8,
-    /// Timers that run out.
+    /// The maximum number of times that a timer fires.
     pub timeouts: u8,
-    /// Requests of clients that change something, each with a different value.
+    /// The maximum number of client updates. Each uses a different value.
     pub requests: u8,
-    /// Requests to read, which come after the changes. If there are any, the answers to clients are
+    /// The maximum number of client reads, which are sent after the updates. If this is not 0, the replies are
     /// checked for linearizability.
     pub reads: u8,
-    /// Messages in flight at the same time. Steps that would exceed this are not explored.
+    /// The maximum number of messages in flight at the same time. Steps that would exceed it are not explored.
     pub in_flight: u8,
 }
 
 impl Bounds {
-    /// Two requests, two time-outs, and no failures.
+    /// The default bounds, which allow two requests, two timeouts and no faults.
     pub const USUAL: Self =
         Self { losses: 0, duplicates: 0, crashes: 0, timeouts: 2, requests: 2, reads: 0, in_flight: u8::MAX };
 
-    /// The total number of requests.
+    /// Returns the total number of updates and reads.
     pub(super) fn asked(&self) -> u8 {
         self.requests.saturating_add(self.reads)
     }
 
-    /// The request with this number, from 0. The first ones are the protocol's own changes (`change`), and
-    /// the last ones are reads.
+    /// Returns the command for the request with the zero-based index `count`. The first requests use the protocol's
+    /// update operation (`change`), and the rest are reads.
     pub(super) fn command(&self, count: u8, change: Op) -> Command {
         let op = if count < self.requests { change } else { Op::Read { key: Key(0) } };
         Command { request: RequestId { client: ClientId(0), seq: u32::from(count) + 1 }, op }

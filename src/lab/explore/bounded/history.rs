@@ -1,16 +1,16 @@
-//! The requests of clients and their answers, as a part of a state.
+//! The client history that is stored in each explored state.
 
 use crate::check::linear::{Clients, Model, SoFar};
 use crate::model::{Command, Outcome, RequestId, Time};
 
-/// All requests so far, in the order of the calls.
+/// All client requests so far, in the order in which they were sent.
 ///
-/// Only the order between calls and answers is kept, by counting turns: a call comes before the answers of
-/// later turns, and an answer before the calls of later turns. Two runs therefore reach the same state even
-/// if answers came in a different order, provided that no client made a request in between.
+/// A logical clock records only the relative order of requests and replies. It advances when a reply follows a
+/// request, or vice versa. Two runs therefore reach the same state even if their replies arrived in a different
+/// order, provided that no request was sent in between.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct History {
-    /// The present turn. Calls have even turns, and answers odd ones.
+    /// The current logical time. Requests have even times, and replies have odd times.
     turn: u16,
     asked: Vec<Asked>,
 }
@@ -28,7 +28,7 @@ impl History {
         self.asked.push(Asked { turn: self.turn, told: None });
     }
 
-    /// Records an answer. Only the first one that settles the request counts.
+    /// Records a reply. Only the first definitive reply to a request counts.
     pub(super) fn told(&mut self, request: RequestId, outcome: Outcome) {
         if matches!(outcome, Outcome::Redirect(_) | Outcome::Unknown) {
             return;
@@ -39,7 +39,7 @@ impl History {
         asked.told = Some((self.turn, outcome));
     }
 
-    /// Whether some order of all operations explains all answers.
+    /// Returns whether the history is linearizable with respect to `model`.
     pub(super) fn fits(&self, requested: &[Command], model: Model) -> bool {
         let mut clients = Clients::thorough(model);
         (0..=self.turn).all(|turn| {
@@ -58,7 +58,7 @@ impl History {
         })
     }
 
-    /// The approximate size of the data it points to, in bytes.
+    /// Returns the approximate heap size in bytes.
     pub(super) fn weight(&self) -> usize {
         self.asked.len() * size_of::<Asked>()
     }

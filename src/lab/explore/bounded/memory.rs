@@ -1,10 +1,10 @@
-//! The memory of the properties and the history of the clients, as a part of a state.
+//! The part of an explored state that holds the properties' internal state and the client history.
 
 use super::history::History;
 use crate::check::Property as Check;
 use std::hash::{Hash, Hasher};
 
-/// The memory of the properties, and the history of the clients if it is checked.
+/// The internal state of all properties, and the client history if linearizability is checked.
 pub(super) struct Memory {
     words: Vec<u64>,
     pub(super) properties: Vec<Box<dyn Check>>,
@@ -24,14 +24,14 @@ impl Memory {
         Self { words: transcript.0, properties, history }
     }
 
-    /// Copies of the properties in their present state.
+    /// Returns copies of the properties with their current state.
     pub(super) fn copies(&self) -> Vec<Box<dyn Check>> {
         self.properties.iter().map(|property| property.boxed()).collect()
     }
 
-    /// The approximate size of the data it points to, in bytes.
+    /// Returns the approximate heap size in bytes.
     pub(super) fn weight(&self) -> usize {
-        // A property consists of a few lists, which are about as long as the words that describe it.
+        // A property consists of a few vectors, which are about as large as its part of the equality key.
         let history = self.history.as_ref().map_or(0, History::weight);
         self.words.len() * 2 * size_of::<u64>() + self.properties.len() * 96 + history
     }
@@ -49,11 +49,11 @@ impl Hash for Memory {
     }
 }
 
-/// A hasher that records its input, so that two memories are compared completely and not by a hash.
+/// A hasher that records its input, so that checker states can be compared exactly instead of by hash.
 ///
-/// A log only writes its length and the 64-bit fingerprint of its entries, by which logs are compared in
-/// machines and messages as well. Two different logs with the same length and fingerprint would be taken for
-/// equal, but no run is expected to have them.
+/// A log only writes its length and the 64-bit hash of its entries, which is also how logs in nodes and messages
+/// are compared. Two different logs with the same length and hash would be treated as equal, but such a collision
+/// is not expected in practice.
 #[derive(Debug, Default)]
 struct Transcript(Vec<u64>);
 

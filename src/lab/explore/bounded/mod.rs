@@ -1,26 +1,25 @@
-//! Any protocol in a bounded environment: the code that the simulator runs, with all orders of events.
+//! Model-checks any protocol in a bounded environment, by running the same code as the simulator under every order
+//! of events.
 //!
 //! # Problem
 //!
-//! A simulator draws a single delay for each message. A fault may need an order of
-//! events that was never drawn.
+//! The simulator picks one random delay for each message, so it can miss a bug that needs a particular order of events.
 //!
 //! # Idea
 //!
-//! Time is ignored. Any message in flight may arrive next, and any running timer may run out next. Within
-//! limits, messages are lost or duplicated, nodes crash, and clients make requests. Everything else is as in
-//! the simulator: a message to the sender itself is delivered at once, data is on disk before the effects
-//! that follow it, a crash preserves only the disk, and the same properties are checked after every step. The
-//! memory of the properties is part of the state.
+//! Time is ignored. Any message in flight may arrive next, and any armed timer may fire next. Within the bounds,
+//! messages are lost or duplicated, nodes crash, and clients send requests. Everything else works as in the
+//! simulator. A node's message to itself is delivered immediately, data reaches the disk before the effects that
+//! follow it, only the disk survives a crash, and the same properties are checked after every step. The properties'
+//! internal state is part of the explored state.
 //!
-//! A state is a tuple of numbers. They stand for each node with its disk and timers, for the messages in
-//! flight, and for the memory of the properties. Each of these parts is stored only once.
+//! A state is a tuple of IDs, which refer to each node with its disk and timers, to the messages in flight, and to
+//! the properties' internal state. Each of these components is stored only once.
 //!
 //! # What is left out
 //!
-//! Pauses, slow disks, the loss of a disk, clients that repeat a request, and reads that are
-//! called before the last write. A message to a node that is down waits until the node is back, or
-//! is lost within the limit.
+//! The environment does not model pauses, slow disks, disk loss, client retries, or reads that are sent before the
+//! last write. A message to a crashed node waits until the node restarts, or is lost if the bounds allow it.
 
 mod action;
 mod bounds;
@@ -49,51 +48,52 @@ use replicas::{Of, Outcome, Replicas, Step, Stimulus};
 use std::rc::Rc;
 use view::View;
 
-/// The parts of a state.
+/// An explored state, unpacked into its components.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Now {
-    /// The number of events of each limited kind so far.
+    /// The number of message losses, duplicates, crashes, timeouts and client requests so far, in that order.
     used: [u8; 5],
-    /// The broken properties, a bit each.
+    /// A bit mask of the violated properties.
     broken: u32,
     memory: u32,
     flying: u32,
     machines: Vec<u32>,
 }
 
-/// Indices into [`Now::used`].
+/// The index of the number of lost messages in [`UnpackedState::event_counts`]. The following constants index the
+/// other counts.
 const LOSSES: usize = 0;
 const DUPLICATES: usize = 1;
 const CRASHES: usize = 2;
 const TIMEOUTS: usize = 3;
 const REQUESTS: usize = 4;
 
-/// A protocol in a bounded environment, as a system to explore.
+/// A transition system that runs a protocol with a bounded number of faults, timeouts and requests.
 pub struct Bounded {
     bounds: Bounds,
     rule: Rule,
     replicas: Box<dyn Replicas>,
     properties: Vec<Property>,
-    /// The object that the cluster should behave like for its clients, if their answers are checked.
+    /// The sequential model for checking that client operations are linearizable, or `None` if they are not checked.
     model: Option<Model>,
     memories: Pool<Memory>,
     flights: Pool<Vec<u32>>,
-    /// The results of checking a step: the memory of the properties, and the broken ones. The same cluster
-    /// occurs again with other messages in flight.
+    /// Caches the result of checking a node's step, as (checker state ID, mask of violated properties), because the
+    /// same node states recur with different messages in flight.
     observed: Book<(u32, u32)>,
-    /// The messages in flight after an event and its outcome; `None` if they exceed the limit.
+    /// Caches the ID of the messages in flight after an event, or `None` if there are too many.
     flown: Book<Option<u32>>,
-    /// The outcome of an event that concerns no node.
+    /// The empty reaction for events that involve no node, such as a lost message.
     nothing: Rc<Outcome>,
     requested: Vec<Command>,
     key: Vec<u64>,
-    /// The memory used by the contents of `memories` and `flights` besides their pools, in bytes.
+    /// The heap memory owned by the values in `checker_states` and `in_flight_sets`, in bytes.
     weight: usize,
 }
 
 impl Bounded {
-    /// A cluster of a protocol, checked by these properties. If there are reads and a `model`, the answers to
-    /// clients are checked as well.
+    /// Creates a system that runs protocol `P` and checks `properties`. If the bounds allow reads and a `model` is
+    /// given, client operations are also checked for linearizability.
     ///
     /// # Panics
     /// If there are more than [`PROPERTIES_MAX`] properties.
@@ -167,7 +167,8 @@ impl Bounded {
         number
     }
 
-    /// Executes the steps of an outcome, beginning with number `first`, and lets the properties check each.
+    /// Applies the state changes with which a node responds to an event, starting at index `first` of
+    /// `outcome.steps`, and checks the properties after each change.
     fn happen(&mut self, now: &mut Now, node: usize, outcome: &Outcome, first: usize) {
         for step in &outcome.steps[first.min(outcome.steps.len())..] {
             now.machines[node] = step.machine;
@@ -175,7 +176,8 @@ impl Bounded {
         }
     }
 
-    /// The messages in flight after an event and its outcome; `None` if they exceed the limit.
+    /// Returns the ID of the messages in flight after an event and the node's reaction, or `None` if there are too
+    /// many.
     fn fly(&mut self, flying: u32, kind: Kind, which: u32, outcome: &Outcome) -> Option<u32> {
         let about = matches!(kind, Kind::Deliver | Kind::Lose | Kind::Duplicate);
         if !about && outcome.sent.is_empty() {
@@ -205,7 +207,7 @@ impl Bounded {
         after
     }
 
-    /// Lets the properties check a step, or looks up the result if the same step was checked before.
+    /// Checks the properties after a step, using the cached result if there is one.
     fn observe(&mut self, now: &mut Now, node: usize, step: &Step) {
         let mut key = std::mem::take(&mut self.key);
         key.clear();
@@ -227,7 +229,7 @@ impl Bounded {
         self.key = key;
     }
 
-    /// The memory of the properties after a step, and the broken ones.
+    /// Checks the properties after a step. Returns the ID of the new checker state and the mask of violated properties.
     fn look(&mut self, now: &Now, node: usize, step: &Step) -> (u32, u32) {
         let memory = self.memories.get(now.memory);
         let (mut properties, mut history) = (memory.copies(), memory.history.clone());
@@ -237,7 +239,7 @@ impl Bounded {
         let cluster = View { replicas: self.replicas.as_ref(), machines: &now.machines, rule: &self.rule };
         let mut broken = now.broken;
         for (place, property) in properties.iter_mut().enumerate() {
-            // A broken property is not checked any more.
+            // A violated property is no longer checked.
             if broken >> place & 1 == 0 && property.observe(&cluster, &seen).is_some() {
                 broken |= 1 << place;
             }
@@ -260,7 +262,7 @@ impl Bounded {
         number
     }
 
-    /// The memory after a client has made a request.
+    /// Adds a client request to a checker state's history, and returns the ID of the new checker state.
     fn called(&mut self, memory: u32) -> u32 {
         let known = self.memories.get(memory);
         let Some(mut history) = known.history.clone() else { return memory };
@@ -269,8 +271,8 @@ impl Bounded {
         self.keep_memory(Memory::new(properties, Some(history)))
     }
 
-    /// The initial state, in which every node has started, and the messages sent so far; `None` if
-    /// they exceed the limit.
+    /// Boots every node, and returns the initial state and the messages sent. Returns `None` if there are too many
+    /// messages in flight.
     fn begin(&mut self) -> Option<(Now, Vec<u32>)> {
         let machines: Vec<u32> =
             (0..self.nodes()).map(|node| self.replicas.blank(NodeId::at(node))).collect();
@@ -296,7 +298,8 @@ impl Bounded {
         Some((now, sent))
     }
 
-    /// The state after an event, and its outcome; `None` if the state is beyond the limits.
+    /// Applies an event, and returns the new state and the node's reaction, or `None` if the new state is outside
+    /// the bounds.
     fn take(&mut self, now: &Now, kind: Kind, node: usize, which: u32) -> Option<(Now, Rc<Outcome>)> {
         let mut next = now.clone();
         let stimulus = match kind {
@@ -335,7 +338,7 @@ impl Bounded {
         Some((next, outcome))
     }
 
-    /// All events that can happen in a state: the kind, the node, and the message or timer.
+    /// Returns all events that can happen in a state, each as its kind, its node, and its message or timer.
     fn choices(&self, now: &Now) -> Vec<(Kind, usize, u32)> {
         let Bounds { losses, duplicates, crashes, timeouts, requests, .. } = self.bounds;
         let reads = if now.used[REQUESTS] < requests { 0 } else { READS };

@@ -1,15 +1,15 @@
-//! Values that are stored once and known by a number, and results that are computed once.
+//! An interning pool and a cache of computed results.
 
 use crate::explore::store::{Put, Store};
 use crate::model::Fingerprint;
 use std::hash::{Hash, Hasher};
 
-/// A pool of values; equal values have the same number.
+/// Stores each distinct value once, and identifies it by a numeric ID.
 #[derive(Debug)]
 pub(super) struct Pool<T> {
     items: Vec<T>,
-    /// A hash table with open addressing. An entry has the number of an item and 32 bits of its hash;
-    /// `u64::MAX` is an empty entry.
+    /// An open-addressing hash table. Each entry holds an item's ID and 32 bits of its hash, or `u64::MAX` if it is
+    /// empty.
     table: Vec<u64>,
 }
 
@@ -26,7 +26,7 @@ impl<T: PartialEq + Hash> Pool<T> {
         &self.items[number as usize]
     }
 
-    /// The number of a value, which is added if it is new.
+    /// Returns the ID of a value, adding the value if it is new.
     pub(super) fn put(&mut self, item: T) -> u32 {
         if self.items.len() * 2 >= self.table.len() {
             self.grow();
@@ -60,7 +60,7 @@ impl<T: PartialEq + Hash> Pool<T> {
         }
     }
 
-    /// The approximate size in bytes, without the data that the values point to.
+    /// Returns the approximate size in bytes, excluding heap data owned by the values.
     pub(super) fn bytes(&self) -> usize {
         self.items.capacity() * size_of::<T>() + self.table.len() * size_of::<u64>()
     }
@@ -75,7 +75,7 @@ fn hash<T: Hash>(item: &T) -> u64 {
     hash ^ hash >> 32
 }
 
-/// Results that were computed before, by the words they were computed from.
+/// A cache of computed results, keyed by a fixed number of 64-bit words.
 #[derive(Debug)]
 pub(super) struct Book<V> {
     keys: Store,

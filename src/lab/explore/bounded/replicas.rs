@@ -1,5 +1,5 @@
-//! The nodes of a protocol, known by numbers. This is the only part of the bounded environment that is
-//! compiled for each protocol.
+//! Runs a protocol's nodes and identifies their states by numeric IDs. This is the only part of the bounded
+//! environment that is compiled separately for each protocol.
 //!
 //! A node with its disk and timers is stored once, however many states contain it, and its reaction to an
 //! input is computed once.
@@ -17,15 +17,15 @@ use std::sync::Arc;
 /// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stimulus {
-    /// The node starts, for the first time or again.
+    /// The node starts or restarts.
     Boot,
     /// The node crashes.
     Crash,
-    /// A message arrives, given by its number in the pool.
+    /// The message with this pool ID arrives.
     Message(u32),
-    /// A timer runs out, given by its code.
+    /// The timer with this code fires.
     Timer(u8),
-    /// A client makes a request. No two commands may have the same number.
+    /// A client request arrives. Each command must have a unique sequence number.
     Request(Command),
 }
 
@@ -44,58 +44,58 @@ impl Stimulus {
 
 /// The entries decided, with their slots.
 type Decided = Vec<(Index, Entry)>;
-/// The answers given to clients, with the ids of their requests.
+/// The replies sent to clients, with their request IDs.
 type Told = Vec<(RequestId, Answer)>;
 
-/// A node after one input. A stimulus can lead to several inputs, because messages of the
-/// node to itself come next.
+/// The result of a node handling one input. A stimulus can cause several steps, because the node's messages to
+/// itself are handled immediately.
 #[derive(Debug)]
 pub(super) struct Step {
-    /// The number of the step among all steps.
+    /// A unique ID for this node step, used as a cache key for property checks.
     pub(super) id: u32,
-    /// The number of the node's new state.
+    /// The ID of the node's new state.
     pub(super) machine: u32,
     /// Whether the node has just started.
     pub(super) booted: bool,
     /// The slots that the step decided.
     pub(super) decided: Decided,
-    /// The answers that the step gave to clients.
+    /// The replies that the step sent to clients.
     pub(super) told: Told,
 }
 
-/// The consequences of a stimulus.
+/// The steps that a node takes and the messages that it sends in response to a stimulus.
 #[derive(Debug)]
 pub(super) struct Outcome {
-    /// The number of the outcome among all outcomes.
+    /// A unique ID for this response of a node to an event, used as a cache key.
     pub(super) id: u32,
-    /// The steps in order. The last one has the final state of the node.
+    /// The node's result for each input that it handled, in order. The last one has the final state of the node.
     pub(super) steps: Vec<Step>,
-    /// The messages sent to other nodes, in order, by their numbers in the pool. Messages of the node to
-    /// itself are handled in the steps.
+    /// The pool IDs of the messages sent to other nodes, in order. The node's messages to itself are handled in
+    /// `steps`.
     pub(super) sent: Vec<u32>,
 }
 
-/// The nodes and messages of a protocol, without its types.
+/// A type-erased protocol, whose node states and messages are identified by numeric IDs.
 pub(super) trait Replicas {
     /// The description of the protocol.
     fn spec(&self) -> &'static Spec;
-    /// The number of a node before its first start.
+    /// Returns the ID of a node's state before its first boot.
     fn blank(&mut self, node: NodeId) -> u32;
-    /// The reaction of a node to a stimulus.
+    /// Applies an event to the node state with ID `machine`, and returns the resulting states and sent messages.
     fn react(&mut self, machine: u32, stimulus: Stimulus) -> Rc<Outcome>;
-    /// The state of a node.
+    /// Returns a protocol-independent view of the node state with ID `machine`.
     fn inspect(&self, machine: u32) -> Inspection<'_>;
     /// The command that a node accepted last, as stored on its disk.
     fn accepted(&self, machine: u32) -> Option<(Ballot, Command)>;
     /// The register that was written last to the node's disk.
     fn held(&self, machine: u32) -> Option<Held>;
-    /// The running timers of a node, one bit each.
+    /// Returns a bit mask of the node's armed timers.
     fn armed(&self, machine: u32) -> u32;
     /// Whether a node is up.
     fn is_up(&self, machine: u32) -> bool;
     /// The sender, the recipient and the content of a message.
     fn envelope(&self, message: u32) -> (NodeId, NodeId, Fact);
-    /// The approximate size of all this in bytes.
+    /// Returns the approximate memory usage in bytes.
     fn bytes(&self) -> usize;
 }
 
@@ -117,14 +117,14 @@ struct Envelope<M> {
     message: M,
 }
 
-/// The surroundings of a node during a step. Timers have no length here, writes reach the disk at once, and
-/// clients do not react to answers.
+/// Executes a node's effects during a step. Timers have no duration, writes reach the disk immediately, and clients
+/// do not react to replies.
 struct Around<'a, P: Protocol> {
     machine: &'a mut Machine<P>,
     nodes: usize,
     messages: &'a mut Pool<Envelope<P::Message>>,
     sent: &'a mut Vec<u32>,
-    /// The messages of the node to itself.
+    /// The messages that the node sent to itself.
     own: &'a mut VecDeque<P::Message>,
     decided: Decided,
     told: Told,
@@ -161,7 +161,7 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
     }
 }
 
-/// The nodes and messages of one protocol.
+/// The interned node states and messages of protocol `P`, with a cache of the nodes' reactions.
 pub(super) struct Of<P: Protocol> {
     config: P::Config,
     nodes: usize,
@@ -170,16 +170,16 @@ pub(super) struct Of<P: Protocol> {
     known: Book<Rc<Outcome>>,
     steps: u32,
     outcomes: u32,
-    /// The size of the data that machines and outcomes point to, in bytes.
+    /// The heap memory owned by the node states and reactions, in bytes.
     weight: usize,
     out: Effects<P>,
 }
 
-/// The number of steps after a stimulus at which messages of a node to itself are no longer delivered,
-/// because they would never end.
+/// The maximum number of inputs that a node handles in response to one event. After that, its messages to itself
+/// are dropped, to prevent an infinite loop.
 const OWN_MAX: usize = 1_000;
 
-/// The time on every clock. It must not advance, because then no state would ever occur again.
+/// The time on every node's clock. It must not advance, or no state would ever repeat.
 const NOW: LocalTime = LocalTime(0);
 
 impl<P: Protocol> Of<P> {
@@ -199,7 +199,7 @@ impl<P: Protocol> Of<P> {
         number
     }
 
-    /// Executes one input and carries out its effects. Messages of the node to itself are put into `own`.
+    /// Handles one input and applies its effects. The node's messages to itself are added to `self_messages`.
     fn step(
         &mut self,
         machine: &mut Machine<P>,
@@ -217,7 +217,7 @@ impl<P: Protocol> Of<P> {
         self.stepped(machine, booted, results, outcome);
     }
 
-    /// Carries out the effects of a node's turn.
+    /// Applies the effects of a node's step, and returns its decisions and replies.
     fn carry_out(
         &mut self,
         machine: &mut Machine<P>,
@@ -265,7 +265,7 @@ impl<P: Protocol> Replicas for Of<P> {
             return known;
         }
         let mut now = self.machines.get(machine).clone();
-        // Outcomes are counted here, because `known` may be full and not store this one.
+        // Use a separate counter for IDs, because `reaction_cache` may be full and not store this reaction.
         self.outcomes += 1;
         let mut outcome = Outcome { id: self.outcomes, steps: Vec::new(), sent: Vec::new() };
         let mut own = VecDeque::new();
@@ -300,7 +300,7 @@ impl<P: Protocol> Replicas for Of<P> {
         if let Some(input) = input {
             self.step(&mut now, Some(input), &mut outcome, &mut own);
         }
-        // Messages of the node to itself are delivered next.
+        // Deliver the node's messages to itself immediately.
         while let Some(message) = own.pop_front().filter(|_| outcome.steps.len() < OWN_MAX) {
             let input = Input::Message { from: now.me, message };
             self.step(&mut now, Some(input), &mut outcome, &mut own);

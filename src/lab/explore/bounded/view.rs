@@ -1,11 +1,11 @@
-//! A state as the properties see it.
+//! Exposes an explored state to the property checks.
 
 use super::replicas::Replicas;
 use crate::model::{Ballot, Command, Held, Inspection, NodeId, NodeSet};
 use crate::quorum::Rule;
 use crate::sim::Nodes;
 
-/// The nodes of a state.
+/// A read-only view of the nodes in an explored state.
 pub(super) struct View<'a> {
     pub(super) replicas: &'a dyn Replicas,
     pub(super) machines: &'a [u32],

@@ -8,31 +8,30 @@ use crate::model::{NodeId, Op};
 use crate::sim::MessageName;
 use std::collections::BTreeMap;
 
-/// A message that was sent on the path.
+/// A message that was sent along a path found by the model checker.
 struct Sent {
     from: NodeId,
     to: NodeId,
     kind: u8,
-    /// Whether it was sent in answer to a copy.
+    /// Whether the message was sent in response to a duplicate.
     echo: bool,
-    /// The number of times it was duplicated, minus the number of times it was lost.
+    /// The number of times that the message was duplicated, minus the number of times that it was lost.
     copies: i32,
 }
 
 /// A message in flight.
 #[derive(Clone, Copy)]
 struct Flying {
-    /// Its index among all messages sent.
+    /// The message's index among all messages sent.
     sent: usize,
-    /// Its number in the pool.
+    /// The ID of the message's contents in the pool of interned messages.
     which: u32,
-    /// Whether it is a copy, or was sent in answer to one.
+    /// Whether the message is a duplicate or was sent in response to one.
     copy: bool,
 }
 
 impl Bounded {
-    /// The events along a path from the initial state, with the names of the messages; `None` if
-    /// the path is impossible.
+    /// Converts a path from the initial state into events with message names. Returns `None` if the path is impossible.
     pub(super) fn choose(&mut self, actions: &[Action]) -> Option<Vec<Choice>> {
         let (mut now, first) = self.begin()?;
         let (mut sent, mut flying) = (Vec::new(), Vec::new());
@@ -92,7 +91,8 @@ impl Bounded {
     }
 }
 
-/// The names that the simulator gives to these messages. A copy is numbered when its original is sent.
+/// Returns the names that the simulator would give to these messages. A duplicate is numbered when its original is
+/// sent.
 fn names(sent: &[Sent]) -> Vec<MessageName> {
     let mut counts: BTreeMap<(NodeId, NodeId, u8, bool), u32> = BTreeMap::new();
     let name = |message: &Sent| {

@@ -6,7 +6,7 @@ use crate::explore::system::Action;
 use crate::model::{Arg, ArgKind, Lang, NodeId, Text, fill, said, shown};
 use std::fmt::Write as _;
 
-/// The description of an event.
+/// Describes an event, such as "S1 crashes".
 pub(super) fn action(replicas: &dyn Replicas, action: Action, lang: Lang) -> String {
     let (kind, node, which) = unpack(action);
     let spec = replicas.spec();
@@ -43,7 +43,7 @@ pub(super) fn action(replicas: &dyn Replicas, action: Action, lang: Lang) -> Str
     }
 }
 
-/// The description of a state: the role and epoch of each node, and the number of messages in flight.
+/// Describes a state by listing the role and epoch of each node and the number of messages in flight.
 pub(super) fn state(replicas: &dyn Replicas, machines: &[u32], flying: usize, lang: Lang) -> String {
     let spec = replicas.spec();
     let mut out = String::new();

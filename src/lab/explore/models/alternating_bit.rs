@@ -53,9 +53,9 @@ struct AlternatingBit {
     r_bit: Field,
     sent: Field,
     rcvd: Field,
-    /// The items from the front on: 0 for no message, otherwise 1 + 2 · value + bit.
+    /// The message queue, front first. An entry is 0 if it is empty, and 1 + 2 · value + bit otherwise.
     msg_q: Vec<Field>,
-    /// The items from the front on: 0 for no acknowledgement, otherwise 1 + bit.
+    /// The acknowledgement queue, front first. An entry is 0 if it is empty, and 1 + bit otherwise.
     ack_q: Vec<Field>,
     renamings: Renamings,
 }
@@ -84,7 +84,7 @@ fn length(queue: &[Field], state: &[u64]) -> usize {
     queue.iter().take_while(|place| place.get(state) != 0).count()
 }
 
-/// Removes the item at a place of a queue.
+/// Removes the item at index `from` of a queue.
 fn remove(queue: &[Field], state: &mut [u64], from: usize) {
     for place in from..queue.len() {
         let behind = queue.get(place + 1).map_or(0, |field| field.get(state));

@@ -43,19 +43,20 @@ const ACTIONS: [&str; 5] = ["PaxosPrepare", "PaxosPromise", "PaxosAccept", "Paxo
 struct FastPaxos {
     replicas: usize,
     values: usize,
-    /// The last ballot. Ballots are numbered from 0, and ballot 0 never begins.
+    /// The highest ballot. Ballots are numbered from 0, but ballot 0 is never started.
     last: usize,
     quorums: Quorums,
     layout: Layout,
     decision: Field,
     max_ballot: Vec<Field>,
-    /// `maxVBallot` and `maxValue` combined: 0 for no vote, otherwise 1 + (ballot − 1) · values + value.
+    /// Each replica's last vote (`maxVBallot` and `maxValue`): 0 for no vote, otherwise 1 + (ballot − 1) · values +
+    /// value.
     vote: Vec<Field>,
-    /// For each ballot from 1 on.
+    /// Whether the phase 1a message has been sent, for each ballot starting at 1.
     p1a: Vec<Field>,
     p2a: Vec<Field>,
-    /// For each replica and ballot: 0 for no message, otherwise 1 + the vote that it reports (`p1b`), or
-    /// 1 + the value (`p2b`).
+    /// The phase 1b message for each replica and ballot: 0 if it was not sent, otherwise 1 + the vote that it
+    /// reports. Likewise, a phase 2b message is 1 + its value.
     p1b: Vec<Field>,
     p2b: Vec<Field>,
     renamings: Renamings,
@@ -93,7 +94,8 @@ impl FastPaxos {
         if vote == 0 { 0 } else { (vote - 1) % self.values as u64 + 1 }
     }
 
-    /// The number of ways in which promises of a quorum allow a value (given plus one) to be proposed.
+    /// Returns the number of quorums whose promises allow `value` to be proposed in `ballot`. Values are numbered
+    /// from 1.
     fn free_or_forced(&self, state: &[u64], ballot: usize, value: u64) -> u64 {
         let mut ways = 0;
         for quorum in self.quorums.sets() {
@@ -111,7 +113,7 @@ impl FastPaxos {
         ways
     }
 
-    /// The replicas that have accepted in a ballot.
+    /// Returns a bit mask of the replicas that have accepted a value in `ballot`.
     fn accepters(&self, state: &[u64], ballot: usize) -> u32 {
         let those = (0..self.replicas).filter(|r| self.p2b[self.at(*r, ballot)].get(state) != 0);
         those.fold(0, |set, replica| set | 1 << replica)
@@ -174,8 +176,8 @@ impl System for FastPaxos {
                     }
                 }
             }
-            // The action counts once for each member of each quorum, because the specification does not
-            // care whose message it is.
+            // The action counts once for each member of each quorum, because the specification allows any member's
+            // message to be used.
             let accepters = self.accepters(state, ballot);
             let quorums = self.quorums.sets().iter().filter(|quorum| **quorum & !accepters == 0);
             let ways: u64 = quorums.map(|quorum| u64::from(quorum.count_ones())).sum();

@@ -17,28 +17,28 @@ use super::refusal::Refusal;
 use super::system::System;
 use crate::model::{PropertyWord, Text};
 
-/// A specification with its constants.
+/// A formal model that the model checker can explore, such as a transcribed TLA+ specification, with its parameters.
 #[derive(Debug)]
 pub struct Model {
-    /// Its name: `two-phase`.
+    /// The specification's ID, such as `two-phase`.
     pub id: &'static str,
-    /// Its name for people.
+    /// The display name.
     pub name: Text,
-    /// A summary in a sentence.
+    /// A one-sentence summary.
     pub summary: Text,
     /// The source that it was transcribed from.
     pub source: &'static str,
-    /// The constants that must be given.
+    /// The specification's numeric parameters, such as the number of acceptors.
     pub constants: &'static [Constant],
     /// The names of the quorum systems that must be given.
     pub quorums: &'static [&'static str],
-    /// The things that are interchangeable, if any.
+    /// Describes what is interchangeable under symmetry reduction, such as "acceptors and values", if anything is.
     pub symmetry: Option<Text>,
     start: fn(&Constants) -> Box<dyn System>,
 }
 
 impl Model {
-    /// The system for these constants.
+    /// Builds the transition system for the given constants.
     ///
     /// # Errors
     /// If the constants belong to another model.
@@ -50,7 +50,7 @@ impl Model {
     }
 }
 
-/// All specifications, in the order of the menus.
+/// All specifications, in the order in which menus list them.
 pub static MODELS: &[Model] = &[
     two_phase::MODEL,
     tcommit::MODEL,
@@ -65,7 +65,7 @@ pub static MODELS: &[Model] = &[
     single_copy::MODEL,
 ];
 
-/// The specification with this id, in any letter case.
+/// Looks up a specification by its ID, ignoring case.
 #[must_use]
 pub fn model(id: &str) -> Option<&'static Model> {
     MODELS.iter().find(|model| model.id.eq_ignore_ascii_case(id))
@@ -116,18 +116,18 @@ const VALUE: Constant =
 const BALLOT: Constant =
     Constant { id: "ballots", help: text!("ballots, numbered from 0"), least: 1, most: 6, default: 2 };
 
-/// A name as in the specifications: `a1`, `r3`.
+/// Formats a zero-based index as a name in the style of the specifications, such as `a1` or `r3`.
 fn named(letter: char, place: usize) -> String {
     format!("{letter}{}", place + 1)
 }
 
-/// The values for the places 0 to `count` − 1, in angle brackets.
+/// Formats the values for the indices 0 to `count` − 1 as a tuple in angle brackets.
 fn row(count: usize, show: impl Fn(usize) -> String) -> String {
     let list: Vec<String> = (0..count).map(show).collect();
     format!("<{}>", list.join(", "))
 }
 
-/// A set of messages in braces.
+/// Formats items as a set in braces.
 fn sent(messages: Vec<String>) -> String {
     format!("{{{}}}", messages.join(", "))
 }

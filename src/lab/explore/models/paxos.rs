@@ -1,8 +1,8 @@
-//! Paxos without explicit leaders or learners. Flexible Paxos is the same with two quorum systems, where only
-//! quorums of different systems must meet.
+//! Paxos without explicit leaders or learners. Flexible Paxos uses the same model with two quorum systems, in which
+//! only quorums from different systems must overlap.
 //!
-//! The set of messages only grows. An acceptor answers each ballot once, and a ballot proposes one value. So
-//! a single field for each of them says which message was sent, if any.
+//! The set of messages only grows. An acceptor replies at most once per ballot and phase, and a ballot proposes one
+//! value, so each of these messages can be stored in a single field.
 
 use super::{ACCEPTOR, ACCEPTORS, BALLOT, Model, ONE_VALUE, SOME_VALUE, VALUE, named, row, sent};
 use crate::explore::constants::Constants;
@@ -49,9 +49,9 @@ struct Paxos {
     q1: Quorums,
     q2: Quorums,
     layout: Layout,
-    /// `maxBal` + 1 for each acceptor.
+    /// Each acceptor's highest promised ballot (`maxBal`) plus 1, or 0 if it has promised none.
     max_bal: Vec<Field>,
-    /// `maxVBal` and `maxVal` combined: 0 for no vote, otherwise 1 + ballot · values + value.
+    /// Each acceptor's last vote (`maxVBal` and `maxVal`): 0 for no vote, otherwise 1 + ballot · values + value.
     vote: Vec<Field>,
     one_a: Vec<Field>,
     /// For each acceptor and ballot: 0 for no message, otherwise 1 + the vote that it reports.
@@ -90,7 +90,8 @@ impl Paxos {
         acceptor * self.ballots + ballot
     }
 
-    /// The number of ways in which a quorum shows that a value is safe in a ballot.
+    /// Counts the ways in which a quorum's phase 1b messages allow `value` to be proposed in `ballot`. Returns 0 if
+    /// the value is not safe to propose.
     fn shows_safe(&self, state: &[u64], ballot: usize, value: u64) -> u64 {
         let values = self.values as u64;
         let mut ways = 0;
@@ -117,7 +118,7 @@ impl Paxos {
         ways
     }
 
-    /// A vote after its value is renamed.
+    /// Applies a permutation of the values to an encoded vote.
     fn renamed_vote(&self, vote: u64, values: &[u8]) -> u64 {
         let count = self.values as u64;
         match vote {

@@ -1,7 +1,7 @@
 //! Paxos Commit: the decision of each resource manager is made by an instance of Paxos.
 //!
-//! The set of messages only grows. In each instance, an acceptor answers each ballot once, and a ballot
-//! proposes one value. So a single field for each of them says which message was sent, if any.
+//! The set of messages only grows. In each instance, an acceptor replies at most once per ballot and phase, and a
+//! ballot proposes one value, so each of these messages can be stored in a single field.
 
 use super::two_phase::{consistency, state_name};
 use super::{ACCEPTOR, ACCEPTORS, BALLOT, CAN_COMMIT, Model, RMS, TC_CONSISTENT, named, row, sent};
@@ -31,7 +31,7 @@ const PREPARED: u64 = 1;
 const COMMITTED: u64 = 2;
 const ABORTED: u64 = 3;
 
-/// The values in the 2a and 2b messages of an instance; 0 stands for no message.
+/// The encoding of the value "prepared" in phase 2a and 2b messages, where 0 stands for no message.
 const SAYS_PREPARED: u64 = 1;
 const SAYS_ABORTED: u64 = 2;
 const SAYS: [&str; 3] = ["none", "prepared", "aborted"];
@@ -56,11 +56,12 @@ struct PaxosCommit {
     majority: Quorums,
     layout: Layout,
     rm_state: Vec<Field>,
-    /// For each instance and acceptor.
+    /// The highest ballot promised, for each instance and acceptor.
     mbal: Vec<Field>,
-    /// `bal` and `val` combined: 0 for no vote, otherwise 2 · ballot + the value.
+    /// The last vote (`bal` and `val`) for each Paxos instance and acceptor: 0 for no vote, otherwise 2 · ballot +
+    /// the value.
     vote: Vec<Field>,
-    /// For each instance and ballot.
+    /// Whether the phase 1a message has been sent, for each instance and ballot.
     one_a: Vec<Field>,
     two_a: Vec<Field>,
     /// For each instance, ballot and acceptor: 0 for no message, otherwise 1 + the vote that it reports.
@@ -109,7 +110,7 @@ impl PaxosCommit {
         (rm * self.ballots + ballot) * self.acceptors + acceptor
     }
 
-    /// The number of pairs of a ballot and a majority by which an instance has chosen a value.
+    /// Returns the number of (ballot, majority) pairs that have chosen `value` in the instance for `rm`.
     fn decided(&self, state: &[u64], rm: usize, says: u64) -> u64 {
         let mut ways = 0;
         for ballot in 0..self.ballots {
@@ -123,8 +124,8 @@ impl PaxosCommit {
         ways
     }
 
-    /// The value that a leader proposes after the answers of a majority; `None` if some
-    /// member has not answered.
+    /// Returns the value that a leader proposes after a majority's phase 1b replies, or `None` if a member has not
+    /// replied.
     fn proposal(&self, state: &[u64], rm: usize, ballot: usize, majority: u32) -> Option<u64> {
         let mut highest = 0;
         for acceptor in (0..self.acceptors).filter(|acceptor| majority >> acceptor & 1 == 1) {

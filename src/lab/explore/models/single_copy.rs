@@ -1,9 +1,8 @@
-//! Servers with separate copies of a register, and clients that write to one server and read from the next.
-//! With one server this is a register; with two it is not linearizable.
+//! Servers with separate copies of a register, and clients that write to one server and read from the next. The
+//! system is linearizable with one server, but not with two.
 //!
-//! A client writes its own value to the server whose number is its own modulo the number of
-//! servers. After the answer, it reads from the next server. Messages are neither lost nor
-//! duplicated, and arrive in any order.
+//! Each client writes its own value to the server given by its client number modulo the number of servers. After
+//! the reply, it reads from the next server. Messages are neither lost nor duplicated, and arrive in any order.
 
 use super::{Model, named, row};
 use crate::explore::constants::{Constant, Constants};
@@ -47,8 +46,8 @@ static READS: PropertyWord = PropertyWord {
     statement: text!("a client reads a value that was written"),
 };
 
-/// The phases of a client, named after the message under way: the write and its answer, the read and its
-/// answer. Then the client is done.
+/// A client's phases are named after its message in flight: the write, its reply, the read and its reply. After
+/// that, the client is done.
 const PUT: u64 = 0;
 const PUT_OK: u64 = 1;
 const GET: u64 = 2;
@@ -63,10 +62,10 @@ struct SingleCopy {
     /// The value of each copy: 0 for the initial value, otherwise 1 + the number of the client that wrote it.
     copies: Vec<Field>,
     phase: Vec<Field>,
-    /// The answer to each client's read.
+    /// The result of each client's read.
     read: Vec<Field>,
-    /// For each client, the clients whose writes, and whose reads, were over when its own
-    /// read began, one bit each.
+    /// For each client, a bit mask of the clients whose writes had completed when its read began.
+    /// `gets_before_read` is the same for reads.
     after_puts: Vec<Field>,
     after_gets: Vec<Field>,
 }
@@ -94,8 +93,8 @@ impl SingleCopy {
         (self.servers + client + count) % self.servers
     }
 
-    /// Whether the remaining operations can be ordered. `done` has one bit for each write, and above them one
-    /// for each read, that is in the order already.
+    /// Returns whether the remaining operations can be linearized. `done` is a bit mask of the operations already
+    /// linearized, with the writes in the low bits and the reads above them.
     fn orders(&self, state: &[u64], done: u64, value: u64) -> bool {
         let over = |client: usize| self.phase[client].get(state) == DONE;
         if (0..self.clients).all(|client| !over(client) || done >> (self.clients + client) & 1 == 1) {
@@ -104,7 +103,7 @@ impl SingleCopy {
         (0..self.clients).any(|client| {
             let (put, get) = (1u64 << client, 1u64 << (self.clients + client));
             if done & put == 0 {
-                // No operation must come before a write, because all writes were called at the start.
+                // A write can always go next, because all writes were invoked at the start.
                 return self.orders(state, done | put, client as u64 + 1);
             }
             let before =

@@ -1,7 +1,7 @@
 //! Single-decree Paxos as actors that exchange messages. Each proposer runs one ballot with its own value.
 //! The network reorders messages, but does not lose or duplicate any.
 //!
-//! This is the same model as in a benchmark against another explorer, so a delivery that changes nothing and
+//! This model matches one used in a benchmark against another model checker, so a delivery that changes nothing and
 //! sends nothing does not count as a step.
 
 use super::{ACCEPTORS, Model, ONE_VALUE, SOME_VALUE, named, row, sent};
@@ -46,11 +46,11 @@ struct Synod {
 }
 
 struct Proposer {
-    /// Its ballot, from 1, which is also its own value.
+    /// The proposer's ballot, numbered from 1, which is also the value that it wants to propose.
     ballot: u64,
     accepting: Field,
     decided: Field,
-    /// One for each acceptor.
+    /// The proposer's link to each acceptor.
     links: Vec<Link>,
 }
 
@@ -61,14 +61,15 @@ struct Acceptor {
     accepted: Field,
 }
 
-/// The exchange between a proposer and an acceptor.
+/// The messages exchanged between one proposer and one acceptor.
 struct Link {
-    /// The action that delivers its first message. Those of the other messages follow it.
+    /// The action code for delivering this link's Prepare message. Promise, Accept and Accepted use the next three
+    /// codes.
     action: Action,
-    /// The messages in flight; 0 for none. A promise is 1 + the proposal that it reports, and an accept or accepted
-    /// message is its value.
+    /// The Prepare, Promise, Accept and Accepted messages in flight, each 0 if absent. A Promise is 1 + the
+    /// proposal that it reports, and an Accept or Accepted is its value.
     flying: [Field; 4],
-    /// The promise that the proposer has received, coded in the same way.
+    /// The promise that the proposer has received, encoded as in `in_flight`.
     promise: Field,
     /// Whether the proposer has received an accepted message.
     vote: Field,

@@ -1,4 +1,4 @@
-//! Transaction commit: the specification of all commit protocols, without messages.
+//! Transaction commit, an abstract specification that all commit protocols implement. It has no messages.
 
 use super::two_phase::{consistency, state_name};
 use super::{CAN_COMMIT, Model, RMS, TC_CONSISTENT, named, row};

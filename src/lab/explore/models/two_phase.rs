@@ -151,8 +151,8 @@ impl System for TwoPhase {
     }
 }
 
-/// The bits of the two properties of all commit protocols: a resource manager commits while another
-/// aborts, and all commit.
+/// Evaluates the two properties that all commit protocols share. Bit 0 is set if one resource manager has committed
+/// and another has aborted. Bit 1 is set if all have committed.
 pub(super) fn consistency(rm_state: &[Field], state: &[u64]) -> u32 {
     let any = |value: u64| rm_state.iter().any(|field| field.get(state) == value);
     let all = rm_state.iter().all(|field| field.get(state) == COMMITTED);

@@ -1,4 +1,4 @@
-//! Voting: the way in which acceptors choose a value, without messages.
+//! Lamport's Voting specification, which describes how acceptors choose a value without modelling messages.
 
 use super::{ACCEPTOR, ACCEPTORS, BALLOT, Model, ONE_VALUE, SOME_VALUE, VALUE, named, row, sent};
 use crate::explore::constants::Constants;
@@ -34,7 +34,7 @@ struct Voting {
     ballots: usize,
     quorums: Quorums,
     layout: Layout,
-    /// `maxBal` + 1 for each acceptor.
+    /// Each acceptor's highest promised ballot (`maxBal`) plus 1, or 0 if it has promised none.
     max_bal: Vec<Field>,
     /// For each acceptor and ballot: 0 for no vote, otherwise 1 + the value.
     votes: Vec<Field>,
@@ -63,7 +63,7 @@ impl Voting {
         self.votes[acceptor * self.ballots + ballot].get(state)
     }
 
-    /// The number of ways in which a quorum shows that a value (given plus one) is safe in a ballot.
+    /// Returns the number of ways in which a quorum shows that `value` is safe in `ballot`. Values are numbered from 1.
     fn shows_safe(&self, state: &[u64], ballot: usize, value: u64) -> u64 {
         let mut ways = 0;
         for quorum in self.quorums.sets() {
@@ -71,8 +71,8 @@ impl Voting {
             if members().any(|acceptor| self.max_bal[acceptor].get(state) < ballot as u64 + 1) {
                 continue;
             }
-            // Looks at earlier ballots from high to low, up to the last one with a vote. No vote at all
-            // also counts as one way.
+            // Scan the earlier ballots downwards, and stop at the first one that has a vote. If none has, that also
+            // counts as one way.
             let mut silent = true;
             for earlier in (0..ballot).rev() {
                 let votes = || members().map(|acceptor| self.vote(state, acceptor, earlier));

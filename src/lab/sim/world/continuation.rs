@@ -5,13 +5,15 @@ use crate::model::{Cell, NodeId, Op, Protocol, Time};
 use crate::sim::core::Event;
 use crate::sim::{Nodes, Recorder};
 
-/// A copy of a cluster at the end of its run. Faults that have begun keep their scheduled ends. No other fault begins,
-/// nobody intervenes, and clients only repeat the requests that they have already made.
+/// A copy of a cluster at the end of its run. Active faults still end as scheduled, but no new fault begins and no
+/// manual action is applied. Clients only retry the requests that they have already made.
 pub trait Continuation {
-    /// Carries out the next event at or before `until`, and returns its cost in ordinary steps; 0 if there is none.
+    /// Processes the next event at or before `until`. Returns its relative CPU cost, where a typical event costs 1,
+    /// or 0 if there is no event left.
     fn step(&mut self, until: Time, recorder: &mut Recorder) -> u32;
-    /// Makes a client send a request at a time up to which all events are carried out. Without `op`, the client chooses
-    /// its next request, if it has one left. Without `node`, it asks the node that it would ask next.
+    /// Makes a client send a request at time `at`. All events up to that time must already have been processed. If
+    /// `op` is `None`, the client chooses its next request, if it has any left. If `node` is `None`, the client
+    /// picks the node as usual.
     fn request(
         &mut self,
         client: u16,
@@ -22,13 +24,13 @@ pub trait Continuation {
     );
     /// Restarts a node from its disk, if it has crashed.
     fn recover(&mut self, node: NodeId);
-    /// The nodes. One that has crashed shows its state when it went down.
+    /// Returns the nodes. A crashed node shows its state at the time of the crash.
     fn nodes(&self) -> &dyn Nodes;
-    /// Appends the state that a node holds besides a log.
+    /// Appends a node's state, other than its log, to `out`.
     fn cells(&self, node: NodeId, out: &mut Vec<Cell>);
 }
 
-/// A world, and the end of the run that it was copied from.
+/// A copy of a `World`, and the end time of the run that it was copied from.
 pub(in crate::sim) struct Continued<P: Protocol>(pub World<P>, pub Time);
 
 impl<P: Protocol> Continuation for Continued<P> {

@@ -1,4 +1,5 @@
-//! The effects of a node in the simulated world: messages enter the network, and timers and writes the queue.
+//! Applies a node's effects to the simulation. Messages enter the network, and timers and disk writes enter the
+//! event queue.
 
 use super::World;
 use crate::model::{
@@ -8,7 +9,7 @@ use crate::sim::core::Core;
 use crate::sim::{Detail, Executor, Record, Recorder, Writes, carry_out, finish_write};
 use std::sync::Arc;
 
-/// The world around the node that has just taken a step.
+/// Applies the effects of one node's latest step to the simulation.
 struct Around<'a, P: Protocol> {
     world: &'a mut World<P>,
     node: NodeId,
@@ -74,14 +75,14 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Carries out the effects of the step that a node has just taken.
+    /// Applies the effects of the step that a node has just taken.
     pub(super) fn carry_out(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
         let mut effects = std::mem::take(&mut self.out);
         carry_out(&mut self.around(node, recorder), &mut effects);
         self.out = effects;
     }
 
-    /// Finishes the write that is under way at a node.
+    /// Completes a node's in-progress disk write.
     pub(super) fn written(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
         if let Some(recorder) = recorder.as_deref_mut() {
             recorder.push(Record::new(self.core.now, node, Detail::Written));
@@ -102,8 +103,8 @@ impl<P: Protocol> World<P> {
         Around { slow_disk, world: self, node, recorder }
     }
 
-    /// Sends a message in a cluster with twins. A message to oneself stays with its instance. Any other reaches both
-    /// instances of its recipient.
+    /// Sends a message in a cluster with twins. A message from a node to itself stays within the sending instance.
+    /// Any other message reaches both instances of its recipient.
     #[cold]
     fn send_to_instances(
         &mut self,
@@ -151,7 +152,7 @@ impl<P: Protocol> World<P> {
         *self.message_at(slot) = Some(message);
     }
 
-    /// The place for the message of the envelope in a slot.
+    /// Returns the storage for the message whose envelope is in the given network slot.
     fn message_at(&mut self, slot: u32) -> &mut Option<P::Message> {
         let slot = slot as usize;
         if slot >= self.messages.len() {

@@ -1,4 +1,4 @@
-//! Faults and changes during a run: crashes, pauses, jumping clocks, and changes of the quorum rule.
+//! Applies faults and reconfigurations during a run: crashes, pauses, clock jumps and changes of the quorum rule.
 
 use super::{Replica, World};
 use crate::model::{Durable, NodeId, Protocol, TimerKind};
@@ -53,8 +53,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Makes a planned change of the quorum rule: by hand at all nodes at once, or by a client's request to
-    /// the leader, or to the first node that is up if there is none.
+    /// Applies a planned change of the quorum rule. A manual change takes effect on all nodes at once. Otherwise, a
+    /// client sends the change to the leader, or to the first running node if there is no leader.
     pub(super) fn change(&mut self, which: u8, recorder: Option<&mut Recorder>) {
         let Some(change) = self.core.plan.changes.get(usize::from(which)) else { return };
         match change.by {
@@ -83,8 +83,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Remembers the rule in the configuration files if some node uses it. A node may use a later
-    /// one from its log instead.
+    /// Records the quorum rule from the configuration files if any node uses it. A node may use a newer rule from
+    /// its log instead.
     fn heed_file(&mut self) {
         let file = self.core.file;
         let heeds = |replica: &Replica<P>| replica.state.in_force().now == 0;
@@ -126,14 +126,14 @@ impl<P: Protocol> World<P> {
                 replica.state.cells(&self.config, &mut recorder.erased_cells);
             }
         }
-        // Input that waited for a paused node is lost in the crash.
+        // Input that was queued for a paused node is lost in the crash.
         let backlog = std::mem::take(&mut self.core.hosts[node.index()].backlog);
         for event in backlog {
             if let Event::Arrive { slot } = event {
                 self.vanish(slot, Loss::Down, recorder.as_deref_mut());
             }
         }
-        // A connection that is closed in order still delivers what was sent on it.
+        // A connection that is closed gracefully still delivers the messages already sent on it.
         if !(is_clean && P::DRAINS) {
             self.core.network.break_all(node);
         }
@@ -185,7 +185,8 @@ impl<P: Protocol> World<P> {
         self.replay_backlog(node);
     }
 
-    /// Whether an event is for a node's agent, which pauses while the rest of the node runs.
+    /// Returns whether an event must wait because it is for a node's failover agent, which is paused while the rest
+    /// of the node runs.
     pub(super) fn waits_for_agent(&self, node: NodeId, event: Event) -> bool {
         let Some(agent) = P::AGENT else { return false };
         if self.core.hosts[node.index()].agent_pauses == 0 || self.health(node) != Health::Up {
@@ -197,7 +198,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Queues the input that has waited during a pause.
+    /// Requeues the events that were deferred during a pause.
     fn replay_backlog(&mut self, node: NodeId) {
         let now = self.core.now;
         for event in std::mem::take(&mut self.core.hosts[node.index()].backlog) {
@@ -207,7 +208,7 @@ impl<P: Protocol> World<P> {
                 timer.fires_at = now;
                 timer.queued = Some(now);
             }
-            // This event has waited longer than those that arrive at this very moment, so it comes first.
+            // This event has waited longer than the events that are due right now, so it goes first.
             self.core.queue.push_ahead(now, event);
         }
     }

@@ -11,7 +11,7 @@ use std::sync::Arc;
 trait AnyWorld: Any {
     fn core(&mut self) -> &mut Core;
     fn bytes(&self) -> usize;
-    /// Becomes a copy of `other`. Returns false if that is no world of the same protocol.
+    /// Overwrites `self` with a copy of `other`. Returns `false` if `other` is not a `World` of the same protocol.
     fn copy(&mut self, other: &dyn Any) -> bool;
 }
 
@@ -29,7 +29,7 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 }
 
-/// The state of a run at the last event that has been computed.
+/// The state of a run after the most recently simulated event.
 pub struct Head<'a> {
     world: &'a mut dyn AnyWorld,
     recorder: &'a mut Recorder,
@@ -40,26 +40,27 @@ impl<'a> Head<'a> {
         Self { world, recorder }
     }
 
-    /// The approximate size in bytes of a run that is a copy of this one. A run holds three worlds, and its history and
-    /// checks are taken to be as large as its trace.
+    /// Estimates the size in bytes of a copy of this run. A run holds three `World`s, and its history and checks
+    /// are assumed to be as large as its trace.
     #[must_use]
     pub fn bytes(&self) -> usize {
         3 * self.world.bytes()
             + 2 * self.recorder.trace.as_ref().map_or(0, |trace| size_of_val(trace.records()))
     }
 
-    /// The time of the last event.
+    /// Returns the time of the last event.
     pub(crate) fn now(&mut self) -> Time {
         self.world.core().now
     }
 
-    /// The observer, if it has this type.
+    /// Returns the observer, or `None` if it is not a `T`.
     pub(crate) fn observer<T: 'static>(&mut self) -> Option<&mut T> {
         self.recorder.observer.as_mut()?.as_any()?.downcast_mut()
     }
 
-    /// Copies all of `other` except its plan and its observer. Returns false, and changes nothing, if the two plans differ
-    /// in a fault that has begun by then, or in their rules. A rule holds the times of faults with a manner, such as a power cut.
+    /// Copies everything from `other` except its plan and its observer. Returns `false` and changes nothing if the
+    /// two plans differ in a fault that has already begun, or in their quorum rules. The rules matter because they
+    /// store the times of fault variants, such as a power failure.
     pub(crate) fn copy(&mut self, other: &mut Head<'_>) -> bool {
         let (plan, theirs) = (Arc::clone(&self.world.core().plan), Arc::clone(&other.world.core().plan));
         let now = other.now();

@@ -1,4 +1,4 @@
-//! What liars do in the simulated world, and the votes that would convict them.
+//! Simulates Byzantine nodes, and collects the signed votes that prove their misbehaviour.
 
 use super::World;
 use crate::model::{
@@ -9,14 +9,14 @@ use crate::sim::{MessageName, Nodes as _, Recorder};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl<P: Protocol> World<P> {
-    /// Lets a node that has just started know if it is a twin.
+    /// Tells a node that has just started if it is a twin, the second instance of a Byzantine node.
     pub(super) fn tell_twin(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {
         if self.identity(node) != node {
             self.prompt(node, P::become_twin, recorder);
         }
     }
 
-    /// Applies the lies about a message that is being sent.
+    /// Applies the scenario's forgeries to an outgoing message.
     #[cold]
     pub(super) fn lie_in(
         &self,
@@ -37,7 +37,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Changes the answer to a read, if its node lies to clients.
+    /// Falsifies the reply to a read if the replying node is configured to lie to clients.
     pub(super) fn lie_to_client(&self, from: NodeId, outcome: &mut Outcome, recorder: Option<&mut Recorder>) {
         let lie = Lie::Answers { from };
         if let Outcome::Value(value) = outcome
@@ -48,14 +48,15 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Whether a message in flight could have been changed in this way.
+    /// Returns whether the given forgery could have been applied to an in-flight message.
     pub(in crate::sim) fn can_forge(&self, name: MessageName, how: Forgery) -> bool {
         let found = self.core.network.in_flight().find(|(_, envelope)| envelope.name() == name && !name.copy);
         found.and_then(|(slot, _)| self.messages[slot].clone()).is_some_and(|mut message| message.lie(how))
     }
 
-    /// All votes for a slot that were sent so far, with their signers; none if the run is too long to be replayed. A
-    /// liar's vote also counts if it was changed as it left, since the true one is still passed on.
+    /// Returns all votes sent so far for a slot, with their signers. The result is empty if the run is too long to
+    /// replay. A Byzantine node's original vote counts even if it was altered when it was sent, because the
+    /// original is still forwarded.
     pub(super) fn votes_sent(&self, slot: Index) -> Vec<(SignedVote, NodeSet)> {
         let Some(mut replay) = self.replayed() else { return Vec::new() };
         let mut votes: BTreeMap<SignedVote, NodeSet> = BTreeMap::new();

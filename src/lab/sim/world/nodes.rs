@@ -1,4 +1,4 @@
-//! The cluster as observers see it.
+//! Implements `Nodes`, the read-only view of the cluster that observers use.
 
 use super::World;
 use crate::model::{
@@ -90,7 +90,7 @@ impl<P: Protocol> Nodes for World<P> {
 
     fn are_together(&self) -> bool {
         let is_heard = |node: NodeId| self.health(node) == Health::Up && self.unreachable(node).is_empty();
-        // Only a message that is held by hand blocks a link, so most runs need not look at each.
+        // Only a manually held message can block a link, so most runs can skip checking each link.
         let is_open = |node: NodeId| self.reached_by(node).len() == self.count();
         let all = || NodeId::all(self.count());
         !self.loses_all()
@@ -108,7 +108,7 @@ impl<P: Protocol> World<P> {
         Reach::new(&self.core.plan, &self.core.weather)
     }
 
-    /// Whether a message would wait behind one that is held manually.
+    /// Returns whether a message on this link would wait behind a manually held message.
     fn is_held(&self, from: NodeId, to: NodeId) -> bool {
         self.core.network.is_blocked(from, to, self.now())
     }

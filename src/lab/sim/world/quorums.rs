@@ -1,5 +1,5 @@
-//! Finds the quorums that nodes really gathered, by replaying a run. A node forgets a quorum as soon as it is
-//! complete, and the run itself is not slowed down by noting them.
+//! Finds the quorums that nodes actually gathered, by replaying a run. A replay is needed because a node forgets a
+//! quorum as soon as it is complete, and recording quorums would slow down the original run.
 
 use super::World;
 use crate::model::{Gathering, Index, NodeId, NodeSet, Protocol, Rule, Time, Tone};
@@ -7,11 +7,11 @@ use crate::sim::core::Event;
 use crate::sim::{Gathered, Nodes as _};
 use std::sync::Arc;
 
-/// The most events that are replayed for the explanation of a violation.
+/// The maximum number of events that are replayed to explain a violation.
 const REPLAYED_MAX: u32 = 200_000;
 
 impl<P: Protocol> World<P> {
-    /// Replays events until there have been `events` of them, and adds the quorums that they complete.
+    /// Replays the run until its event count reaches `events`, and appends each completed quorum to `found`.
     pub(in crate::sim) fn gather(&mut self, events: u32, found: &mut Vec<Gathered>) {
         while self.events() < events {
             let Some(event) = self.next_event(Time(u64::MAX)) else { return };
@@ -22,7 +22,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// All quorums so far; none if the run is too long to be replayed.
+    /// Returns all quorums gathered so far. The result is empty if the run is too long to replay.
     pub(super) fn gathered(&self) -> Vec<Gathered> {
         let mut found = Vec::new();
         if let Some(mut replay) = self.replayed() {
@@ -31,13 +31,13 @@ impl<P: Protocol> World<P> {
         found
     }
 
-    /// The start of this run; `None` if the run is too long to be replayed.
+    /// Returns a copy of this run in its initial state, or `None` if the run is too long to replay.
     pub(super) fn replayed(&self) -> Option<Self> {
         let start = || Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
         (self.events() <= REPLAYED_MAX).then(|| start().with_changes(Arc::clone(&self.later)))
     }
 
-    /// The message that arrives in an event, if it may complete a quorum of its receiver.
+    /// Describes the message that an event delivers, if that message may complete a quorum for its receiver.
     fn answer(&self, event: Event) -> Option<Answer> {
         let Event::Arrive { slot } = event else { return None };
         let envelope = self.core.network.get(slot)?;
@@ -59,11 +59,11 @@ impl<P: Protocol> World<P> {
             })
     }
 
-    /// The quorum that an answer has completed, now that its receiver has handled it.
+    /// Returns the quorum that a reply completed, if any. Call this after the receiver has handled the reply.
     fn completed(&self, answer: &Answer) -> Option<Gathered> {
         let Answer { to, gathering, mut members, is_decisive, commit, .. } = *answer;
         let (seen, phase) = (self.inspect(to), usize::from(gathering.phase));
-        // The answer to a heartbeat may commit entries as well.
+        // A heartbeat reply can also commit entries.
         let commits = seen.leads && commit.is_some_and(|before| seen.commit > before);
         let is_counted = is_decisive && self.node(to).gathering(&self.config) != Some(gathering);
         if !commits && !is_counted {
@@ -89,16 +89,16 @@ impl<P: Protocol> World<P> {
     }
 }
 
-/// A message to a node that gathers a quorum, before it is handled.
+/// A reply to a node that is gathering a quorum, captured before the node handles it.
 struct Answer {
     to: NodeId,
     gathering: Gathering,
-    /// The nodes that have said yes, with the sender.
+    /// The nodes that have voted yes, including the sender.
     members: NodeSet,
-    /// The votes of all nodes; the answer may commit a change of them.
+    /// The weights of all nodes before the reply is handled, because the reply may commit a change of weights.
     votes: Rule,
-    /// Whether it is a yes, and the one that was missing.
+    /// Whether this reply is the yes vote that completes the quorum.
     is_decisive: bool,
-    /// The receiver's commit index, if the quorum is for the entry after it.
+    /// The receiver's commit index, if the quorum is for the next log entry.
     commit: Option<Index>,
 }

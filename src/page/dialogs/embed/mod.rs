@@ -1,4 +1,4 @@
-//! The dialog that gives the code for embedding the open scenario, as a player or as a figure.
+//! The dialog that generates the code for embedding the open scenario as a player or a figure.
 
 mod poster;
 mod snippet;
@@ -23,12 +23,12 @@ use yew::prelude::*;
 /// A view that an embed can open in.
 #[derive(Clone, Copy, PartialEq)]
 struct Opening {
-    /// The attribute `open`.
+    /// The view's name in the `open` attribute of the embed's HTML element.
     name: &'static str,
     text: Text,
-    /// The height in px of a player whose frame cannot adapt.
+    /// The player's height in px if its iframe cannot resize itself.
     height: u32,
-    /// What its poster shows.
+    /// The parts of the run that the poster image shows.
     show: Show,
     view: Option<scenario::View>,
 }
@@ -59,14 +59,15 @@ const PLAYER_VIEWS: &[Opening] = &[
 ];
 const FIGURE_VIEWS: &[Opening] = &[Opening { text: words::VIEW_STAGE, ..STORY }, SEQUENCE, QUORUMS];
 
-/// The attribute `vary` for the control that made the latest edit, or else for that of the outcome bar. The bar alone
-/// would not do, because it follows the focus and the selection.
+/// Returns the default `vary` attribute, which names the parameter that readers of an embedded figure can change.
+/// It prefers the most recently edited parameter to the outcome bar's, because the latter changes with the focus
+/// and the selection.
 fn last_used(host: &Host, session: &Session) -> String {
     let scenario = session.scenario();
     let of_edit = |(before, after): (&Scenario, &Scenario)| {
         let nodes = scenario.weights.len();
         if before.weights.len() != after.weights.len() {
-            // Faults may name nodes that a smaller cluster lacks.
+            // Try several ranges, because faults may refer to nodes that a smaller cluster does not have.
             let starts = nodes.saturating_sub(4).max(1)..=nodes;
             let mut ranges =
                 starts.flat_map(|least| [nodes + 2, nodes].map(|most| format!("nodes={least}..{most}")));
@@ -74,7 +75,7 @@ fn last_used(host: &Host, session: &Session) -> String {
         }
         let parameters =
             Deviation::all(before, after).into_iter().filter_map(|edit| edit.parameter(before, after));
-        // A later edit may have given the index of a fault to another one.
+        // After a later edit, the index may refer to a different fault.
         parameters
             .filter(|parameter| {
                 parameter.fault().is_none_or(|index| scenario.faults.get(index) == after.faults.get(index))
@@ -86,7 +87,7 @@ fn last_used(host: &Host, session: &Session) -> String {
     edits.find_map(of_edit).or_else(of_bar).unwrap_or_else(|| "none".to_owned())
 }
 
-/// A labelled row of buttons that choose an index.
+/// Renders a labelled segmented control that stores the selected index in `state`.
 fn choice(label: Text, options: &[Text], state: &UseStateHandle<usize>, lang: Lang) -> Html {
     let options: Vec<AttrValue> = options.iter().map(|text| text.get(lang).into()).collect();
     let setter = state.setter();
@@ -163,7 +164,7 @@ pub(crate) fn EmbedDialog(props: &ShareProps) -> Html {
                     }
                 </div>
                 <div class="preview">
-                    // A new frame for each address, as navigating a frame would add to the history of the page.
+                    // Create a new iframe for each URL, because navigating an iframe would add to the browser history.
                     if refusal.is_none() {
                         <iframe key={preview.clone()} src={preview.clone()} title={words::PREVIEW.get(lang)} height={snippet.height().to_string()} />
                     }

@@ -1,4 +1,5 @@
-//! Draws the poster of an embed in the background, from a run of its own.
+//! Draws an embed's poster, the still image that is shown until the embed loads. It uses a separate run in the
+//! background.
 
 use super::Opening;
 use crate::host::ByAddress;
@@ -13,9 +14,8 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The width of a poster in px.
 pub(super) const WIDTH: f64 = 700.0;
-/// The number of events between two checks of the clock.
+/// The number of events to simulate between checks of the time budget.
 const EVENTS: u32 = 100;
 
 /// An image as a data URL, with its alternative text.
@@ -40,7 +40,7 @@ fn draw(
     at: Option<Time>,
     lang: Lang,
 ) -> Poster {
-    // With a background of its own, it is legible on any page.
+    // The poster has its own background, so that it is legible on any page.
     let picture = Picture { show: opening.show, theme: Theme::Auto, lang, width: WIDTH, has_ground: true };
     let statement = figure.map(|figure| figure.captioned(figure.initial(), figure.statement(scenario, run)));
     let sentence = statement.as_ref().map_or(&scenario.title, |statement| &statement.sentence).get(lang);
@@ -54,9 +54,9 @@ fn draw(
     Poster { alt: alt.to_owned(), url: format!("data:image/svg+xml,{}", js_sys::encode_uri_component(&svg)) }
 }
 
-/// The poster of a player, or of a figure if there is one; `None` while it is being drawn. The result is empty if the
-/// drawing code cannot be fetched, or if the run `is_large` and should not be held in memory twice. A player is drawn
-/// at the time `at`, if there is one.
+/// Returns the still image that an embedded figure or player shows until it loads, drawn at time `at` if given.
+/// Returns `None` while drawing is in progress. The inner value is `None` if the drawing code cannot be fetched, or
+/// if `is_large` is set, because a large run should not be held in memory twice.
 #[hook]
 pub(super) fn use_poster(
     scenario: &Rc<Scenario>,
@@ -68,7 +68,7 @@ pub(super) fn use_poster(
 ) -> Option<Rc<Option<Poster>>> {
     let update = use_force_update();
     let key = (ByAddress(Rc::clone(scenario)), Rc::as_ptr(figure), opening, at, lang, is_large);
-    // Each key has its own cell. The work stops when that is dropped.
+    // Each key has its own result cell. Dropping the cell cancels the work.
     let cell = use_memo(key, |_| {
         let cell = Rc::new(std::cell::OnceCell::new());
         let (wanted, scenario, figure) = (Rc::downgrade(&cell), Rc::clone(scenario), Option::clone(figure));

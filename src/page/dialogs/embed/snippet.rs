@@ -9,21 +9,22 @@ use quorate::scenario::of_moment;
 
 /// The height of a figure in px, as in `embed.js`.
 const FIGURE_HEIGHT: u32 = 400;
-/// Reserves the room for the border and the button that `embed.js` adds to the poster of a player.
+/// CSS that reserves space for the border and the button that `embed.js` adds to a player's poster.
 const PLAYER_STYLE: &str = "<style>quorate-run:not(:defined, [vary]) { display: grid; margin: 1em 0; padding: 17px 17px 65px }</style>\n";
 
 /// A scenario, and the options for embedding it.
 pub(super) struct Snippet<'a> {
-    /// The fragment of the scenario's link.
+    /// The URL fragment of the scenario's share link.
     pub(super) link: &'a str,
     /// The scenario as JSON.
     pub(super) document: &'a str,
     pub(super) opening: Opening,
-    /// The attribute `controls` of a player.
+    /// The embed's `controls` attribute, which selects the playback controls that a player shows.
     pub(super) controls: &'a str,
-    /// The attribute `vary` of a figure; `None` for a player.
+    /// The embed's `vary` attribute, which names the parameter that readers of a figure can change, or `None` for a
+    /// player.
     pub(super) vary: Option<&'a str>,
-    /// The time from which a live player continues; `None` for any other player, and for a figure.
+    /// The time from which a live player continues, or `None` for other players and for figures.
     pub(super) live_at: Option<Time>,
     pub(super) lang: Lang,
 }
@@ -40,7 +41,8 @@ impl Snippet<'_> {
 
     fn attributes(&self) -> String {
         let open = self.opening.name;
-        // The names of a setting's options mean the same without quotes, which a code block could not escape.
+        // Remove quotes, which a Markdown code block cannot escape. A setting's option names mean the same without
+        // them.
         match self.vary.map(|vary| escaped(&vary.replace('"', ""))) {
             Some(vary) if open == STORY.name => format!("vary=\"{vary}\""),
             Some(vary) => format!("vary=\"{vary}\" open=\"{open}\""),
@@ -51,14 +53,15 @@ impl Snippet<'_> {
         }
     }
 
-    /// The element with its script. The poster is a data URL, so that there is no second file to upload. The opening tag has
-    /// its own line and no line is blank, so Markdown passes the code through unchanged.
+    /// Returns the `<quorate-run>` element and its script tag. The poster is a data URL, so that there is no second
+    /// file to upload. The opening tag has its own line and no line is blank, so Markdown passes the code through
+    /// unchanged.
     pub(super) fn html(&self, poster: Option<&Poster>) -> String {
         let base = dom::base_address();
         let home = escaped(base.rsplit_once('/').map_or(base.as_str(), |(home, _)| home));
         let (name, document) = match self.gallery_name() {
             Some(name) => (format!(" scenario=\"{name}\""), String::new()),
-            // `<` is escaped, as a document must not end the script in which it stands.
+            // Escape `<`, so that the JSON cannot close the enclosing script element.
             None => (
                 String::new(),
                 format!(
@@ -98,7 +101,7 @@ impl Snippet<'_> {
         )
     }
 
-    /// The address of the frame, with `more` fields in its query.
+    /// Returns the iframe's URL, with `more` appended to its query string.
     pub(super) fn address(&self, more: &str) -> String {
         let kind = match self.vary {
             Some(vary) => format!("vary={}", encode_uri_component(vary)),
@@ -113,7 +116,7 @@ impl Snippet<'_> {
         format!("{}{}{live}&open={}", self.link, of_moment(self.live_at), self.opening.name)
     }
 
-    /// The height of the frame in px.
+    /// Returns the iframe's height in px.
     pub(super) const fn height(&self) -> u32 {
         if self.vary.is_some() { FIGURE_HEIGHT } else { self.opening.height }
     }

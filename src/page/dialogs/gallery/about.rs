@@ -1,4 +1,4 @@
-//! What a protocol is for, what it costs, and what people often get wrong about it.
+//! The card that describes a protocol's purpose, its costs and common misconceptions about it.
 
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::Entry;
@@ -11,7 +11,7 @@ pub(super) fn about(entry: &'static Entry, lang: Lang) -> Html {
         let wide = name == texts::ABOUT_MISREAD || name == texts::ABOUT_UNPROMISED;
         html! { <div key={name.en} class={classes!(wide.then_some("wide"))}><dt>{ name.get(lang) }</dt><dd>{ value }</dd></div> }
     };
-    // An outside protocol need not describe itself.
+    // A third-party protocol may leave these descriptions empty.
     let said = |name: Text, text: Text| {
         (!text.en.is_empty()).then(|| line(name, html! { words::capital(text.get(lang)) }))
     };

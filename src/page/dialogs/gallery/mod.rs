@@ -1,4 +1,5 @@
-//! The catalogue: the sandbox, three scenarios to start with, and then shelves by question. A search covers all scenarios.
+//! The gallery dialog. It shows the sandbox, three introductory scenarios, and sections that group the protocols by
+//! problem. Its search covers all scenarios.
 
 mod about;
 mod sandbox;
@@ -20,7 +21,7 @@ use thumb::Thumb;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The number of cards to start with.
+/// The number of introductory scenarios at the top of the gallery.
 const STARTERS: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -63,7 +64,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             <div class="gallery-search">
                 <input
                     type="search"
-                    // On a touch screen, the keyboard would cover the catalogue.
+                    // Do not autofocus on a touch screen, where the keyboard would cover the gallery.
                     data-autofocus={crate::platform::dom::media("(pointer: fine)").then_some("")}
                     class="text-field"
                     aria-label={words::GALLERY_SEARCH.get(lang)}
@@ -78,7 +79,8 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     }
 }
 
-/// The search results. Exercises and clusters appear as their shelves, which come first if they match best.
+/// Renders the search results. Exercises and real clusters appear as whole sections, which come first if they are
+/// the best match.
 fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
     let (lang, query) = (props.panel.lang, query.trim().to_lowercase());
     let scenario = |item: &Item| if let Kind::Scenario(it) = item.kind { Some(it) } else { None };
@@ -119,7 +121,7 @@ fn results(props: &GalleryProps, query: &str, found: &[Item]) -> Html {
     }
 }
 
-/// The first story and those that it leads to, and the stories in which the reader has reached goals.
+/// Renders the introductory stories, followed by the stories in which the user has reached a goal.
 fn start(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
     let cards = |scenarios: &[&Scenario]| {
@@ -145,7 +147,7 @@ fn start(props: &GalleryProps) -> Html {
         .collect()
 }
 
-/// Says why a story comes first in the search for a real system, and where to read what differs.
+/// Renders a hint that a story is the closest match for a real system, with a link to the differences.
 fn nearest_to(system: &str, story: &Scenario, lang: Lang) -> Html {
     let text = say(words::GALLERY_NEAREST, lang, &[("system", system), ("title", story.title.get(lang))]);
     let link = book::address(lang).map(|book| {
@@ -154,7 +156,7 @@ fn nearest_to(system: &str, story: &Scenario, lang: Lang) -> Html {
     html! { <p class="hint">{ text }{ " " }{ for link }</p> }
 }
 
-/// The way to the table of a real cluster.
+/// Renders the section that opens the fault-tolerance table of a real cluster.
 fn cluster(props: &GalleryProps) -> Html {
     let (lang, onclick) = (props.panel.lang, props.panel.host.shows(Shown::Survive));
     let systems: Vec<&str> = System::ALL.iter().map(|system| system.name()).collect();
@@ -167,7 +169,7 @@ fn cluster(props: &GalleryProps) -> Html {
     shelf(words::SHELF_CLUSTER.get(lang), card)
 }
 
-/// A click handler that opens a scenario, and closes the catalogue.
+/// Returns a click handler that opens a scenario and closes the gallery.
 fn open(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
     let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
     Callback::from(move |_| {
@@ -176,13 +178,13 @@ fn open(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
     })
 }
 
-/// A card for the scenario `opened`, described by the texts of `shown`.
+/// Renders a card that opens the scenario `opened` and takes its description from `shown`.
 fn card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) -> Html {
     let lang: Lang = props.panel.lang;
     let current =
         props.panel.host.read(|session| !opened.id.is_empty() && session.scenario().id == opened.id);
     let name = shown.spec().name.get(lang);
-    // The first sentence of a story says what is at stake.
+    // A story's first caption introduces its problem, so it serves as the description.
     let line = match shown.story.first() {
         Some(beat) => beat.say.get(lang),
         None => first_sentence(shown.text.get(lang)),

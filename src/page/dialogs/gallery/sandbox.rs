@@ -1,4 +1,4 @@
-//! The way from the gallery to a sandbox.
+//! The gallery cards that open a protocol's sandbox.
 
 use super::GalleryProps;
 use crate::words::{self, say};
@@ -6,7 +6,7 @@ use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::Lang;
 use yew::prelude::*;
 
-/// The card of a protocol's sandbox.
+/// Renders the card that opens a protocol's sandbox.
 pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
     html! {
@@ -19,7 +19,7 @@ pub(super) fn card(props: &GalleryProps, entry: &'static Entry) -> Html {
     }
 }
 
-/// The shelf for an empty query, or for one that has a word for the sandbox and at most the name of a protocol besides.
+/// Renders the sandbox section if the query is empty, or consists of a sandbox keyword and an optional protocol name.
 pub(super) fn shelf(props: &GalleryProps, query: &str) -> Option<Html> {
     let is_keyword = |word: &&str| {
         let mut keywords = Lang::ALL.iter().flat_map(|lang| words::SANDBOX_KEYWORDS.get(*lang).split(' '));

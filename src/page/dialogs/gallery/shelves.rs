@@ -1,4 +1,4 @@
-//! The shelves of the catalogue: each is a question, with the protocols that answer it.
+//! The gallery's sections. Each is headed by a question and lists the protocols that answer it.
 
 use super::about::about;
 use super::{GalleryProps, card, open};
@@ -9,7 +9,8 @@ use quorate::scenario::{Path, Scenario, Words, gallery};
 use quorate::tell::first_sentence;
 use yew::prelude::*;
 
-/// The questions, in order. Protocols of other crates need not say what they solve, and come first.
+/// The section headings, in order. The first section is for third-party protocols that do not declare which problem
+/// they solve.
 const QUESTIONS: [Text; 8] = [
     words::SHELF_OWN,
     words::SHELF_LEADER,
@@ -21,7 +22,7 @@ const QUESTIONS: [Text; 8] = [
     words::SHELF_OTHERS,
 ];
 
-/// The question that a protocol answers: that of the first problem that it solves.
+/// Returns the heading of a protocol's section, based on the first problem that the protocol solves.
 fn question(entry: &Entry) -> Text {
     match entry.about.solves.first() {
         None => words::SHELF_OWN,
@@ -35,12 +36,11 @@ fn question(entry: &Entry) -> Text {
     }
 }
 
-/// A shelf with its heading.
 pub(super) fn shelf(name: &'static str, inside: Html) -> Html {
     html! { <section key={name} class="gallery-group" aria-label={name}><h3>{ name }</h3>{ inside }</section> }
 }
 
-/// The shelves of the protocols, and one with the scenarios in which something breaks.
+/// Renders the protocol sections, followed by a section of scenarios that demonstrate failures.
 pub(super) fn shelves(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
     let row = |row: Row| html! { <Fold props={props.clone()} {row} /> };
@@ -69,7 +69,7 @@ struct FoldProps {
     row: Row,
 }
 
-/// A row of a shelf. Its cards are created when it is opened.
+/// A row in a gallery section. Its cards are rendered only when it is expanded.
 #[component]
 fn Fold(FoldProps { props, row }: &FoldProps) -> Html {
     let lang = props.panel.lang;
@@ -113,7 +113,7 @@ fn Fold(FoldProps { props, row }: &FoldProps) -> Html {
     }
 }
 
-/// The card of a protocol's cluster without clients and faults.
+/// Renders the card for a cluster that runs the protocol with no clients or faults.
 fn empty(props: &GalleryProps, entry: &'static Entry) -> Html {
     let (lang, opened) = (props.panel.lang, Scenario { clients: Vec::new(), ..Scenario::plain(entry, 5) });
     let shown = Scenario { text: Words::new(words::GALLERY_EMPTY_TEXT.get(lang), ""), ..opened.clone() };

@@ -1,4 +1,4 @@
-//! The telling moment of a run as a small picture. It is computed when the card becomes visible.
+//! A thumbnail of a run's key moment. It is computed when its card becomes visible.
 
 use crate::canvas::shapes::element;
 use crate::host::sliced::in_slices;
@@ -12,9 +12,9 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Width and height of the picture, in its own units.
+/// The thumbnail's width and height, in SVG user units.
 const SIZE: (f64, f64) = (800.0, 420.0);
-/// The most slices of a run that are computed for a picture.
+/// The maximum number of event batches that are simulated for a thumbnail.
 const SLICES: u32 = 40;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -39,7 +39,7 @@ pub(super) fn Thumb(props: &ThumbProps) -> Html {
     html! { <svg class="thumb" ref={node} viewBox={view_box} aria-hidden="true">{ (*shape).clone().map(element) }</svg> }
 }
 
-/// The scene of the moment that a poster shows.
+/// Simulates the scenario, and draws the cluster at the run's key moment for a gallery card.
 async fn drawn(scenario: &Scenario, lang: Lang) -> Shape {
     let (mut run, mut slices) = (scenario.run(), 0..SLICES);
     in_slices(|| (slices.next().is_none() || run.advance(512) != Progress::Running).then_some(())).await;

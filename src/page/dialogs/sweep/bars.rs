@@ -1,4 +1,5 @@
-//! The results of a sweep as bars: the shares of the outcomes, or the mean of a figure. Each bar opens a run.
+//! Shows a sweep's results as bars, with either the share of each outcome or the mean of a metric. Clicking a bar
+//! opens a run.
 
 use super::tables::{counted, rounded};
 use crate::controls::{Filled, Picker};
@@ -9,7 +10,6 @@ use quorate::task::SweepRow;
 use quorate::verdict::Outcome;
 use yew::prelude::*;
 
-/// The name of a figure, and its unit.
 const fn name(figure: Figure) -> (Text, &'static str) {
     match figure {
         Figure::Answered => (compare::COL_ANSWERED, ""),
@@ -23,7 +23,7 @@ const fn name(figure: Figure) -> (Text, &'static str) {
     }
 }
 
-/// The CSS class that colours an outcome.
+/// Returns the CSS class that colours an outcome.
 const fn outcome_class(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Fine => "fine",
@@ -34,16 +34,17 @@ const fn outcome_class(outcome: Outcome) -> &'static str {
     }
 }
 
-/// A bar, or a piece of one.
+/// One segment of a stacked bar, or a whole unstacked bar.
 struct Piece {
-    /// Its length, from 0 to 1.
+    /// The segment's share of the full width, from 0 to 1.
     share: f64,
     class: &'static str,
     text: String,
     run: u64,
 }
 
-/// The pieces of a row's bar: its outcomes, or a figure as a share of the greatest mean, `most`.
+/// Returns the segments of a row's bar. Without a `metric`, there is one segment per outcome. Otherwise, a single
+/// segment shows the metric's mean relative to `largest_mean`.
 fn pieces(row: &SweepRow, figure: Option<Figure>, most: f64, lang: Lang) -> Vec<Piece> {
     let Some(figure) = figure else {
         let pieces = row.outcomes.iter().rev().map(|(outcome, runs, run)| Piece {
@@ -66,7 +67,7 @@ fn pieces(row: &SweepRow, figure: Option<Figure>, most: f64, lang: Lang) -> Vec<
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BarsProps {
     pub(super) rows: Vec<SweepRow>,
-    /// Opens a run, given its row and its number.
+    /// Opens one run of the sweep, given the index of its result row and its run number.
     pub(super) open: Callback<(usize, u64)>,
     pub(super) lang: Lang,
 }

@@ -1,4 +1,4 @@
-//! The measured times of a sweep as cumulative curves.
+//! Plots the times measured in a sweep as cumulative distribution curves.
 
 use crate::words::{self, sweep as texts};
 use quorate::draw::round;
@@ -7,18 +7,19 @@ use quorate::task::{Repeated, SweepRow};
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The size of the chart, in its own units, and its margins: left and bottom.
+/// The chart's width and height, in SVG user units.
 const CHART: (f64, f64) = (900.0, 250.0);
 const MARGIN: (f64, f64) = (44.0, 22.0);
-/// The most curves that can be told apart.
+/// The maximum number of curves in the sweep chart, because a reader cannot tell more apart.
 pub(super) const CURVES: usize = 6;
 
-/// The share of the runs that took at most some time, a curve for each row. A press opens the nearest run.
+/// Draws a curve for each row, showing the fraction of runs that took at most a given time. Clicking the chart
+/// opens the nearest run.
 pub(super) fn curves(rows: &[SweepRow], open: &Callback<(usize, u64)>, lang: Lang) -> Html {
     let step = rows.len().div_ceil(CURVES).max(1);
     let shown: Vec<(usize, &SweepRow)> =
         rows.iter().enumerate().step_by(step).filter(|(_, row)| row.timed > 0).collect();
-    // A few runs that took very long would press all others against the axis.
+    // Scale to the 98th percentile, because a few very slow runs would squeeze all the others against the axis.
     let usual = |row: &SweepRow| row.times.get(row.times.len() * 98 / 100).map_or(0.0, |(ms, _)| *ms);
     let most = shown.iter().map(|(_, row)| usual(row)).fold(1.0, f64::max) * 1.05;
     let (wide, high) = (CHART.0 - MARGIN.0, CHART.1 - MARGIN.1);

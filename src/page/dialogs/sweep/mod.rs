@@ -1,4 +1,5 @@
-//! Many runs of the open scenario: some fields are varied, and a time may be measured. Every result opens its run.
+//! The sweep tab, which runs the open scenario many times with different field values and can measure a duration.
+//! Clicking a result opens its run.
 
 mod bars;
 mod curves;
@@ -24,30 +25,30 @@ use serde_json::{Map, Value, json};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The contents of the form.
+/// The values entered in the sweep form.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Form {
-    /// Two fields with their values, as for the command: `faults[0]=0..2000/41`.
+    /// Up to two scenario fields to vary, each with its values, in command-line syntax such as `faults[0]=0..2000/41`.
     vary: [String; 2],
     seeds: u32,
-    /// Claims between which the time is measured.
+    /// The condition on the run, as JSON, at which the measured duration starts. `end_claim` ends it.
     from: String,
     to: String,
 }
 
-/// The path of a field that is typed with its values.
+/// Returns the path part of a `path=values` string.
 fn path(text: &str) -> &str {
     text.split('=').next().unwrap_or_default().trim()
 }
 
 impl Form {
-    /// Whether both rows vary the same field, which a document cannot say.
+    /// Returns whether the form names the same scenario field twice, which a scenario file cannot express.
     fn is_twice(&self) -> bool {
         let [one, other] = self.vary.each_ref().map(|text| path(text));
         !one.is_empty() && one == other
     }
 
-    /// The scenario with the sweep that the form describes; its own if it brings one and nothing else was asked for.
+    /// Returns the scenario as JSON, with the sweep that the form describes.
     fn document(&self, scenario: &Scenario) -> String {
         let mut document: Value =
             serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
@@ -70,15 +71,15 @@ impl Form {
     }
 }
 
-/// A suggestion for the form: its name, and what it puts there.
+/// A suggested form value: its label, and the value that it fills in.
 type Offer<T> = (String, T);
 
-/// The fields that are worth varying, with values to begin with.
+/// Returns the fields that are worth varying, each with default values.
 fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
     let (spec, nodes) = (scenario.spec(), scenario.weights.len());
     let end = scenario.duration.as_ms();
     let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
-    // Paths count the faults of the document, in which those of a site are one.
+    // Paths index the faults as they appear in the JSON, where a site failure is a single fault.
     let written = scenario
         .fault_specs()
         .into_iter()
@@ -117,7 +118,7 @@ fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
     list
 }
 
-/// The times that are worth measuring: the claims that start and end them.
+/// Returns the durations that a sweep could usefully measure, each as the JSON conditions that start and end it.
 fn measures(scenario: &Scenario, lang: Lang) -> Vec<Offer<[String; 2]>> {
     let from = if scenario.faults.is_empty() { String::new() } else { r#"{"fault": 1}"#.to_owned() };
     let mut list = vec![(texts::ONLY_OUTCOME.get(lang).to_owned(), [String::new(), String::new()])];
@@ -182,15 +183,15 @@ pub(crate) fn Sweep(props: &SearchProps) -> Html {
 struct PublishedProps {
     host: Host,
     lang: Lang,
-    /// Told that the open scenario brings its own runs.
+    /// Set to `true` when an experiment is opened, because its scenario defines its own sweep.
     on_open: UseStateSetter<bool>,
 }
 
-/// A list of published experiments. Each opens its scenario, whose runs can then be started.
+/// A list of published experiments. Clicking one opens its scenario, whose sweep can then be started.
 #[component]
 fn Published(props: &PublishedProps) -> Html {
     let PublishedProps { host, lang, on_open } = props.clone();
-    // Documents are read only when the list is opened.
+    // The scenarios are parsed only when the list is expanded.
     let is_open = use_state_eq(|| false);
     let list = use_memo(*is_open, |is_open| {
         let read = PUBLISHED.iter().filter(|_| *is_open).filter_map(|text| from_json(text).ok());
@@ -218,10 +219,10 @@ fn Published(props: &PublishedProps) -> Html {
     }
 }
 
-/// The most runs for each combination of values of a published experiment.
+/// The maximum number of runs per combination of values when a scenario defines its own sweep.
 const OWN_RUNS: u64 = 1_000;
 
-/// The scenario with its own sweep limited to `OWN_RUNS` seeds.
+/// Returns a copy of the scenario whose sweep is limited to `PREDEFINED_SWEEP_SEEDS_MAX` seeds.
 fn fewer(scenario: &Scenario) -> Scenario {
     let mut fewer = scenario.untold();
     if let Some(series) = &mut fewer.sweep {
@@ -230,7 +231,6 @@ fn fewer(scenario: &Scenario) -> Scenario {
     fewer
 }
 
-/// The form.
 fn fill_in(host: &Host, form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html {
     let set = |change: fn(&mut Form, String)| {
         let form = form.clone();
@@ -359,21 +359,21 @@ fn state(props: &SearchProps, search: &Search) -> Html {
 struct ResultsProps {
     host: Host,
     rows: Vec<SweepRow>,
-    /// The document of the sweep.
+    /// The scenario and its sweep, as JSON.
     document: AttrValue,
-    /// Opens a run, given its row and its number.
+    /// Opens one run of the sweep, given the index of its result row and its run number.
     open: Callback<(usize, u64)>,
     lang: Lang,
 }
 
-/// The results so far: as a grid, or as curves, bars and a table.
+/// Shows a sweep's results so far, either as a grid or as curves, bars and a table.
 #[component]
 fn Results(props: &ResultsProps) -> Html {
     let &ResultsProps { ref host, ref rows, ref document, ref open, lang } = props;
     let known = use_memo((document.clone(), lang), |(document, lang)| {
         from_json(document).map_or_else(|_| Vec::new(), |of| fields(host, &of, *lang))
     });
-    // Fields are named as in the form; others by their paths.
+    // Suggested fields use their label from the form. Other fields are shown by their path.
     let named = |path: &str| {
         let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
         offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())

@@ -8,26 +8,26 @@ use quorate::sweep::Outcome;
 use quorate::task::{Repeated, SweepRow};
 use yew::prelude::*;
 
-/// The most characters of a varied value that are shown.
+/// The maximum number of characters that the sweep table shows for a varied field's value.
 const VALUE_MAX: usize = 120;
 
-/// The outcomes of the runs of a row, in words: `198 fine, 2 stuck`.
+/// Summarises the outcomes of a row's runs, as in `198 fine, 2 stuck`.
 fn outcomes(row: &SweepRow, lang: Lang) -> String {
     let each = row.outcomes.iter().rev().map(|(outcome, runs, _)| counted(*outcome, *runs, lang));
     each.collect::<Vec<_>>().join(lang.marks().comma)
 }
 
-/// A number of runs with an outcome: `2 stuck`.
+/// Formats the number of runs with an outcome, as in `2 stuck`.
 pub(super) fn counted(outcome: Outcome, runs: u64, lang: Lang) -> String {
     format!("{} {}", count(runs), outcome_name(outcome).get(lang))
 }
 
-/// The number of runs of a row that were fine.
+/// Returns the number of a row's runs whose outcome is `Fine`.
 fn fine(row: &SweepRow) -> u64 {
     row.outcomes.iter().find(|(outcome, ..)| *outcome == Outcome::Fine).map_or(0, |(_, runs, _)| *runs)
 }
 
-/// The colour of a row by its worst outcome.
+/// Returns the CSS class that colours a row by its worst outcome.
 fn tone(row: &SweepRow) -> &'static str {
     match row.worst().0 {
         Outcome::Fine => "",
@@ -36,7 +36,7 @@ fn tone(row: &SweepRow) -> &'static str {
     }
 }
 
-/// Our figure, the published one, and the confidence interval of ours.
+/// Renders the measured value, the published value and the confidence interval of the measurement.
 fn repeated(Repeated { measure, ours, interval, theirs }: &Repeated, lang: Lang) -> Html {
     let number = |value: f64| words::number(value, if value < 100.0 { 3 } else { 1 });
     let ours = ours.map_or_else(|| "–".to_owned(), number);
@@ -50,14 +50,15 @@ fn repeated(Repeated { measure, ours, interval, theirs }: &Repeated, lang: Lang)
     html! { <span key={measure.clone()}>{ format!("{measure} {ours} ({}) ", number(*theirs)) }<small>{ interval }</small></span> }
 }
 
-/// A time in ms that some share of the runs did not exceed, with its run.
+/// Returns the given percentile of a row's durations in ms, and the run that produced it. Returns `None` if too few
+/// runs have a duration.
 fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
     let place = (row.runs * percent).div_ceil(100).max(1) - 1;
     (place < row.timed)
         .then(|| row.times.get((place as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
 }
 
-/// The paths of all varied fields. Cases need not all set the same ones.
+/// Returns the paths of all varied fields. Different rows may vary different fields.
 fn varied(rows: &[SweepRow]) -> Vec<&str> {
     let mut fields: Vec<&str> =
         rows.iter().flat_map(|row| &row.vary).map(|(path, _)| path.as_str()).collect();
@@ -66,7 +67,6 @@ fn varied(rows: &[SweepRow]) -> Vec<&str> {
     fields
 }
 
-/// The rows as a table.
 pub(super) fn table(
     rows: &[SweepRow],
     open: &Callback<(usize, u64)>,
@@ -87,7 +87,7 @@ pub(super) fn table(
             (is_timed && place % step == 0).then(|| format!("sweep-key hue-{}", 1 + place / step % CURVES));
         let time = |percent: u64| match quantile(row, percent) {
             Some((ms, run)) => opens(place, run, format!("{} ms", words::number(ms, 1)), ""),
-            // Too many runs have no time.
+            // Too few runs have a measured duration for this percentile.
             None => {
                 html! { { say(texts::ONLY, lang, &[("n", &count(row.timed)), ("m", &count(row.runs))]) } }
             }
@@ -117,13 +117,13 @@ pub(super) fn table(
     }
 }
 
-/// The value of a field in a row; empty if the row does not vary it.
+/// Formats a field's value in a row, or returns an empty string if the row does not vary that field.
 fn value(row: &SweepRow, field: &str) -> String {
     let known = row.vary.iter().find(|(path, _)| path == field);
     known.map(|(_, value)| rounded(value)).unwrap_or_default()
 }
 
-/// A varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
+/// Formats a varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
 pub(super) fn rounded(value: &str) -> String {
     match value.parse::<f64>() {
         Ok(number) if number.fract() != 0.0 => {
@@ -133,7 +133,8 @@ pub(super) fn rounded(value: &str) -> String {
     }
 }
 
-/// The values of two fields, down and across, if there is a row for each combination and no published figure beside it.
+/// Returns the row and column values for a grid. Returns `None` unless exactly two fields vary, every combination
+/// has a result, and there are no published values to show.
 pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
     if rows.len() <= 2 || rows.iter().any(|row| row.vary.len() != 2 || !row.published.is_empty()) {
         return None;
@@ -151,7 +152,7 @@ pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
     Some([side(0), side(1)]).filter(|[down, across]| rows.len() == down.len() * across.len())
 }
 
-/// Two varied fields as a grid: each cell is a combination, and opens its worst run.
+/// Renders two varied fields as a grid. Each cell is one combination of values, and opens its worst run.
 pub(super) fn grid(
     rows: &[SweepRow],
     [down, across]: [&[&str]; 2],
@@ -191,7 +192,7 @@ pub(super) fn grid(
     }
 }
 
-/// An outcome, as it stands after a number of runs.
+/// Returns an outcome's name in the form that follows a count, as in `2 stuck`.
 const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
     match outcome {
         Outcome::Fine => words::OUTCOME_FINE,

@@ -1,6 +1,6 @@
 //! Binds `www/script/interpreter.js` to the library. The npm package compiles this file too.
 //!
-//! Whatever the interpreter throws is caught, so nothing unwinds through this wasm.
+//! All exceptions from the interpreter are caught, so none unwinds through this wasm module.
 
 use quorate::script::sandbox::{self, Interpreter};
 use wasm_bindgen::prelude::*;
@@ -21,7 +21,7 @@ extern "C" {
     fn close(this: &Realms, realm: u32);
 }
 
-/// Installs what `loadInterpreter` gave.
+/// Registers the object returned by `loadInterpreter` as the script sandbox's interpreter.
 pub(super) fn install(interpreter: JsValue) {
     sandbox::install(Binding(interpreter.unchecked_into()));
 }
@@ -50,7 +50,8 @@ impl Interpreter for Binding {
     }
 }
 
-/// Anything but a string means that the browser had no room for an instance or an image.
+/// Converts a thrown value to an error string. Any value other than a string means that the browser ran out of
+/// memory for an interpreter instance or its memory image.
 fn report(thrown: JsValue) -> String {
     thrown.as_string().unwrap_or_else(|| "memory".to_owned())
 }

@@ -1,5 +1,5 @@
-//! The part of the page with which a reader changes a story's run: menus, goals, the strip and the table of changes. A
-//! figure does without it.
+//! The lazily loaded wasm part for editing a story's run: menus, goals, the outcome bar and the table of changes.
+//! Figures do not need it.
 
 use super::rest::rest;
 use crate::canvas::words::NAME_UNFIT;
@@ -38,7 +38,8 @@ impl Functions for Hosted {
 
 pub(super) static EDITING: Late<Hosted> = Late::empty();
 
-/// Fetches this part, unless it is there. Returns [`Session::apply`], which the player must not name itself.
+/// Downloads the wasm for editing scenarios, unless it is already loaded. Returns [`Session::apply`], which the
+/// separately loaded player code must not reference directly.
 pub(super) async fn fetch() -> Result<fn(&mut Session, Action), Missing> {
     parts::fetch(open).await
 }
@@ -50,14 +51,14 @@ later! {
     }
 }
 
-/// Fills the tables of this part and of the player. Only a later part may call this.
+/// Registers the entry points of the editing code and of the story player. Only lazily loaded code may call this.
 pub(super) fn fill() {
     super::player::fill();
     quorate::status::fill();
     EDITING.fill();
 }
 
-/// Carries out an intent, or says why it is refused.
+/// Performs an intent, or shows an error that explains why it was rejected.
 fn change(host: &Host, session: &mut Session, mut intent: Intent) {
     if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
         let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
@@ -67,7 +68,7 @@ fn change(host: &Host, session: &mut Session, mut intent: Intent) {
         }
     }
     let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
-    // The strip would be computed anew after every other change.
+    // Hide the outcome bar, because any other kind of edit would force it to be recomputed.
     if !matches!(
         intent,
         Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))

@@ -10,7 +10,7 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
     let mut list = Vec::new();
     let Some(window) = dom::window() else { return list };
     let resized = host.clone();
-    // The panels are rendered too: with other letters, other items of a long list are in sight.
+    // Render the panels too, because a different font size changes which items of a long list are visible.
     list.push(Listener::new(&window, "resize", move |_| resized.refresh()));
     let link = ctx.link().clone();
     list.push(Listener::new(&window, "keydown", move |event| {
@@ -28,7 +28,8 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
             let (host, link) = (host.clone(), ctx.link().clone());
             list.push(Listener::new(&window, name, move |_| {
                 host.suspend(begins);
-                // Out of view there are no animation frames, but the surrounding page must still hear of the pause.
+                // An off-screen iframe gets no animation frames, but the parent page must still be notified of the
+                // pause.
                 link.send_message(Msg::Frame(dom::now_ms()));
             }));
         }

@@ -14,17 +14,18 @@ use quorate::scenario::{Scenario, from_link, protocols_in};
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 
-/// A part that is being fetched.
+/// The pending download of a wasm part.
 type Fetching = Pin<Box<dyn Future<Output = Result<(), Missing>>>>;
 
-/// Makes each built-in protocol a part of its own.
+/// Declares a separate wasm part for each built-in protocol.
 macro_rules! protocol_parts {
     ($($name:ident)*) => {
         /// The functions that fetch the protocols, in the order of the catalogue.
         const PARTS: &[fn() -> Fetching] = &[$(|| {
             later! {
                 $name: fn open() -> () {
-                    // Tells the splitter that the player is always there, so that it needs no files for what the two share.
+                    // This tells the wasm splitter that the player is always loaded, so it emits no separate files
+                    // for code that both parts share.
                     super::player::fill();
                     separate::$name.fill();
                 }
@@ -35,7 +36,7 @@ macro_rules! protocol_parts {
 }
 with_protocol_names!(protocol_parts);
 
-/// Opens the run that the address names, or says why it cannot be shown.
+/// Opens the run that the URL names, or returns the reason why it cannot be shown.
 pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, OpenError> {
     let not_fetched = || OpenError::Download(NOT_FETCHED);
     if rest().is_none() {
@@ -52,8 +53,8 @@ pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, OpenError> 
     (rest().ok_or_else(not_fetched)?.named)(lang).await
 }
 
-/// Fetches the parts for the scenario in the address, and reads it. `None` if it needs the rest of the page, as the views of
-/// the workbench and links with an original do.
+/// Fetches the wasm parts for the scenario in the URL and parses the scenario. Returns `None` if the rest of the
+/// page is needed, as it is for the Details view and for links that include an original.
 async fn read_address(asked: Asked) -> Result<Option<Found>, Missing> {
     if opening::has_original() || (asked.mode == Mode::Workbench && !asked.is_figure) {
         return Ok(None);
@@ -70,7 +71,7 @@ async fn read_address(asked: Asked) -> Result<Option<Found>, Missing> {
     Ok(found.filter(|(scenario, _)| scenario.state.is_empty() && !(is_live && scenario.has_state())))
 }
 
-/// Fetches what the scenario needs in which a lesson continues.
+/// Fetches the wasm parts needed by the scenario that follows this lesson.
 pub(crate) async fn fetch_next(lesson: &Scenario) -> Result<(), Missing> {
     if rest().is_some() || lesson.next.is_empty() {
         return Ok(());
@@ -83,8 +84,9 @@ pub(crate) async fn fetch_next(lesson: &Scenario) -> Result<(), Missing> {
     Ok(())
 }
 
-/// Fetches the protocols of a fragment's scenario, and reads it. `None` if it needs the rest of the page: a cluster or a
-/// script does, and so does a mistake, whose message may suggest any name in the gallery.
+/// Downloads the protocols that a URL fragment names and parses its scenario. Returns `None` if the full page's
+/// wasm is needed. That applies to real clusters, scripts and invalid links, whose error message may suggest any
+/// gallery name.
 async fn read(fragment: &str) -> Result<Option<Found>, Missing> {
     while let Some(part) = missing_part(fragment) {
         parts::fetch(part).await?;

@@ -1,5 +1,6 @@
-//! The part of the page that plays a story or a figure of any built-in protocol, and talks to a surrounding page. An embed
-//! fetches it with [its own protocol](super::loading). The full page gets it with the [rest](super::rest).
+//! The lazily loaded wasm part that plays a story or figure of any built-in protocol and communicates with the
+//! parent page. An embed fetches it with [its own protocol](super::loading). The full page gets it with the
+//! [rest](super::rest).
 
 use super::editing::EDITING;
 use super::rest::rest;
@@ -22,17 +23,17 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The functions through which the player is called.
+/// The entry points of the lazily loaded wasm that plays stories and figures.
 pub(super) struct Player {
-    /// The functions for panels, which need a session.
+    /// Returns the lazily loaded functions that the panels call.
     pub(super) host: fn() -> &'static Hosted,
-    /// Handles a message, and returns whether it could do so without the rest of the page.
+    /// Handles a message to the root component. Returns `false` if handling it requires the full page's wasm.
     pub(super) update: fn(&App, &Msg) -> bool,
-    /// Draws an embed that does without the rest of the page.
+    /// Renders an embedded story or figure, which needs only the player's wasm.
     pub(super) view: fn(&App, &Context<App>) -> Html,
-    /// Draws the explanation of a term, which lies over the page.
+    /// Renders the popover that explains a glossary term.
     pub(super) over: fn(&App) -> Html,
-    /// Follows the session.
+    /// Reacts to changes in the session.
     pub(super) follow: fn(&mut App),
     /// Starts an embed in an element.
     pub(super) begin: fn(Element),
@@ -51,12 +52,12 @@ impl Functions for Player {
 
 static PLAYER: Late<Player> = Late::empty();
 
-/// The player, if it is there with its style sheets.
+/// Returns the player's entry points if the part and its style sheets are loaded.
 pub(super) fn player() -> Option<&'static Player> {
     PLAYER.filled()
 }
 
-/// Fetches the player, unless it is there.
+/// Fetches the player unless it is already loaded.
 pub(super) async fn fetch() -> Result<(), Missing> {
     parts::fill_with_styles(open).await
 }
@@ -67,7 +68,7 @@ later! {
     }
 }
 
-/// Fills the tables that the player needs. Only a later part may call this.
+/// Registers the function tables that the player needs. Only lazily loaded code may call this.
 pub(super) fn fill() {
     quorate::catalogue::fill_checks();
     quorate::scenario::fill_built_in();
@@ -117,7 +118,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     app.view_told(ctx, Some(around(app)), None)
 }
 
-/// The bar above an embedded run.
+/// Renders the toolbar above an embedded run.
 pub(super) fn around(app: &App) -> Html {
     html! { <Around panel={app.panel()} asked={app.asked} on_theme={&app.calls.theme} on_lang={&app.calls.lang} /> }
 }
@@ -142,7 +143,7 @@ fn follow(app: &mut App) {
 #[derive(Default)]
 struct Prepared(RefCell<Weak<Scenario>>);
 
-/// Fetches what the next lesson needs, once the reader can go on to it. A presenter may skip the last goal.
+/// Prefetches the next lesson's wasm parts once the user can continue to it. A presenter may skip the last goal.
 fn prepare_next(app: &App) {
     let lesson = app.host.read(|session| {
         let (_, trial) = session.trial()?;

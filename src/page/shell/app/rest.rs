@@ -1,6 +1,6 @@
-//! The part of the page that neither the first picture nor an embedded story needs: the workbench, the dialogs, clusters,
-//! scripts and all protocols. It includes the [player](super::player). It is fetched when it is needed; the full page
-//! fetches it earlier, while it is idle.
+//! The lazily loaded wasm part with everything that neither the first render nor an embedded story needs: the
+//! Details view, dialogs, real clusters, scripts and all protocols. It includes the [player](super::player). Embeds
+//! fetch it on demand, and the full page prefetches it while idle.
 
 use super::{App, Msg, player};
 use crate::class::{self, BodyProps};
@@ -42,31 +42,31 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The shortest time between two writes of the address, in ms; browsers refuse to write more often.
+/// The minimum interval between URL updates. Browsers reject more frequent updates.
 const KEEP_MS: f64 = 400.0;
-/// The same while the run is only playing, in ms.
+/// The minimum interval between URL updates during playback.
 const KEEP_PLAYING_MS: f64 = 2_000.0;
 
-/// A session that is being opened, or why it cannot be.
+/// A future that resolves to the opened session or to an error.
 type Opening = Pin<Box<dyn Future<Output = Result<Opened, OpenError>>>>;
 
-/// The functions through which the rest of the page is called.
+/// The entry points of the lazily loaded wasm that contains the Details view, the dialogs and all protocols.
 pub(super) struct Rest {
-    /// Carries out any intent.
+    /// Performs any user command on the session, including commands that involve scripts.
     pub(super) perform: fn(&Host, &mut Session, Intent) -> Result<(), Refusal>,
-    /// Handles a message that needs the rest of the page.
+    /// Handles a message to the root component that the initially loaded code cannot handle.
     pub(super) update: fn(&mut App, Msg),
-    /// Draws the workbench, or a view for another page.
+    /// Renders the page or an embedded view.
     pub(super) view: fn(&App, &Context<App>) -> Html,
-    /// Draws the state of the run, and the list of the tools, for the header.
+    /// Renders the run status and the tools menu for the header.
     pub(super) header: fn(&App) -> (Html, Html),
-    /// Draws what lies over the page: a dialog, or the tools of a presenter.
+    /// Renders the open dialog and the presenter's overlay.
     pub(super) over: fn(&App, &Context<App>) -> Html,
-    /// Follows the session, given whether somebody has just acted.
+    /// Reacts to changes in the session. The flag says whether the user has just acted.
     pub(super) follow: fn(&mut App, &Context<App>, bool),
     /// Starts the full page in an element.
     pub(super) begin: fn(Element),
-    /// Opens whatever the address of an embed names.
+    /// Opens the scenario that an embed's URL names.
     pub(super) named: fn(Lang) -> Opening,
 }
 
@@ -85,19 +85,19 @@ impl Functions for Rest {
 
 static REST: Late<Rest> = Late::empty();
 
-/// The rest of the page, if it is there with its style sheets.
+/// Returns the entry points of the full page's wasm, or `None` until it and its style sheets are loaded.
 pub(super) fn rest() -> Option<&'static Rest> {
     REST.filled()
 }
 
-/// Fetches the rest of the page, unless it is there.
+/// Downloads the wasm for the Details view, the dialogs and all protocols, unless it is already loaded.
 pub(super) async fn fetch() -> Result<(), Missing> {
     parts::fill_with_styles(open).await
 }
 
 later! {
     rest: fn open() -> fn() {
-        // `fetch` is in the first file, so it must not name the tables itself.
+        // `fetch` is part of the initial download, so it must not reference the tables directly.
         || {
             super::editing::fill();
             quorate::catalogue::fill();
@@ -108,7 +108,7 @@ later! {
     }
 }
 
-/// Opens the scenario that the address or an earlier visit names.
+/// Starts the full page with the scenario from the URL or from the previous visit.
 async fn begin(root: Element) {
     let page = Page::default();
     let opened = opening::opening(from_address(&dom::fragment()), super::first_lang(page.asked())).await;
@@ -155,7 +155,7 @@ fn update(app: &mut App, msg: Msg) {
         Msg::Address => on_address(app),
         Msg::Keep => {
             app.keep = None;
-            // The address may name the script that waits.
+            // The URL may name a script that is still waiting for a download.
             if !app.host.is_fetching() {
                 app.address.write(&app.host);
             }
@@ -181,7 +181,7 @@ fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
     keep(app, ctx, has_acted);
 }
 
-/// Keeps the address in step: soon after an action, less often while the run plays.
+/// Schedules a URL update, which happens soon after an action and less often during playback.
 fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
     if app.host.is_embedded() {
         return;
@@ -196,7 +196,7 @@ fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
     }
 }
 
-/// Reads an address. Unlike the CLI, the page also opens a starting state that violates an invariant.
+/// Parses a URL fragment. Unlike the CLI, the page also accepts a starting state that violates an invariant.
 fn from_address(fragment: &str) -> Result<Option<opening::Found>, Refusal> {
     quorate::survive::from_address(fragment)
         .or_else(|refusal| from_link_with_any_state(fragment).ok().filter(Option::is_some).ok_or(refusal))
@@ -273,10 +273,10 @@ fn show(app: &mut App, shown: Shown) {
     }
 }
 
-/// Opens or closes the editor of the lesson.
+/// Opens or closes the lesson editor.
 fn write(app: &mut App, begins: bool) {
     app.led = None;
-    // A lesson is about a run that ends.
+    // A lesson needs a finite run, so convert a live run first.
     if begins && app.host.read(Session::is_live) {
         app.host.suspend(true);
         let (played, at) = app.host.read(|session| (Scenario::clone(session.scenario()), session.wanted()));
@@ -302,7 +302,7 @@ fn set_writes(app: &mut App, writes: bool) {
     }
 }
 
-/// Leaves the reader's goal, as edits are meant for the lesson and not for the attempt at its goal.
+/// Leaves the active goal, so that edits change the lesson instead of counting as an attempt at the goal.
 fn leave_goal(app: &App) {
     if app.host.read(|session| session.goal().is_some()) {
         app.host.act(Action::LeaveGoal);
@@ -363,7 +363,7 @@ fn header(app: &App) -> (Html, Html) {
             on_theme={&calls.theme}
         />
     };
-    // A state that is being set has no verdict yet.
+    // There is no verdict while the starting state is being edited.
     let status = (!host.read(Session::is_setting_state)).then(|| status(&app.panel(), &app.searches));
     (status.unwrap_or_default(), tools)
 }
@@ -389,13 +389,13 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     }
 }
 
-/// The workbench: the picture with the details around it.
+/// Renders the Details view: the diagram and the panels around it.
 fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
     let panel = app.panel();
     let lang = panel.lang;
     let has_logs = app.host.read(keeps_logs);
     let is_recording = app.host.read(Session::plays_recording);
-    // The logs are drawn once. A phone shows either the inspector or the picture.
+    // Show the logs in only one place. A phone shows either the inspector or the diagram.
     let has_logs_beside = app.tab == Tab::Logs && !app.writes && dom::media("(min-width: 761px)");
     let votes = html! { <Votes ..panel.clone() /> };
     let code = script::view(panel.clone())
@@ -427,8 +427,8 @@ fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
     }
 }
 
-/// The panel beside the stage: the inspector, or the editor of the lesson. While a solution is being
-/// recorded, the inspector is shown.
+/// Renders the panel next to the diagram, which is the inspector or the lesson editor. The inspector is shown while
+/// a solution is being recorded.
 fn beside(app: &App) -> Html {
     let panel = app.panel();
     let lang = panel.lang;
@@ -460,13 +460,13 @@ fn beside(app: &App) -> Html {
     html! { <>{ for inspector }{ for lesson }</> }
 }
 
-/// A single part of the workbench, for an embedded page.
+/// Renders a single part of the Details view for an embed.
 fn view_part(app: &App, ctx: &Context<App>, view: View, top: Html) -> Html {
     let panel = app.panel();
     let controls = app.asked.controls;
     let fixed = app.host.read(|session| !session.may_change()).then_some("fixed");
     let stage = view != View::Lanes;
-    // The transport belongs to the timeline; the style sheet hides what is not wanted.
+    // The playback controls are part of the timeline. The style sheet hides the unwanted elements.
     let time = matches!(view, View::Split | View::Lanes) || controls != Controls::None;
     let class = classes!(
         "page",
@@ -505,7 +505,7 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         None | Some(Shown::Lesson | Shown::Survive) => html! { <span /> },
         Some(Shown::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
         Some(Shown::Class(step)) => class::dialog(step, BodyProps { panel, on_close }),
-        // What a student shares is their work.
+        // For a student, sharing means submitting their work.
         Some(Shown::Share) if app.host.read(class::is_signed) => {
             class::dialog(Step::HandIn, BodyProps { panel, on_close })
         }

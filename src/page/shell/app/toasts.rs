@@ -1,4 +1,4 @@
-//! Short messages over the page: what has just happened, what was refused, and the notice of a large run.
+//! Toast messages: notifications, errors and the notice that a run is large.
 
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
@@ -9,27 +9,27 @@ use quorate::scenario::Scenario;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The time for which a message stays, in ms.
+/// How long a notification is shown.
 const STAYS_MS: i32 = 7_000;
-/// The id of the notice of a large run. Those of other messages come from [`Host::gesture`], which starts at 1.
+/// The ID of the large-run notice. Other toasts get their IDs from [`Host::gesture`], which starts at 1.
 const LARGE: u32 = 0;
 
 struct Toast {
     id: u32,
     text: AttrValue,
-    /// For a complaint, the scenario that was open; the message stays until that is changed.
+    /// For an error, the scenario revision at the time. The toast stays until the scenario is edited.
     about: Option<Rc<Scenario>>,
-    /// The scenario as it was opened. No message outlasts it.
+    /// The scenario as it was opened. The toast is removed when another scenario is opened.
     opened: Rc<Scenario>,
     retry: Option<Callback<()>>,
 }
 
-/// The messages on show.
+/// The toasts that are currently shown.
 pub(super) struct Toasts {
     list: Vec<Toast>,
-    /// Whether the notice of a large run is open; `None` while the run is an ordinary one.
+    /// Whether the large-run notice is open, or `None` if the run is not large.
     large: Option<bool>,
-    /// Is called with the id of a message that is to be closed.
+    /// Called with the ID of the toast to close.
     on_close: Callback<u32>,
 }
 

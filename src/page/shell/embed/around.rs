@@ -1,4 +1,4 @@
-//! Communication with the surrounding page, and the bar that an embedded run shows above itself.
+//! Message passing between an embed and its parent page, and the toolbar above an embedded run.
 //!
 //! Both sides send objects with `quorate: 1`; `docs/book/en/reference/embedding.md` lists them. Messages from any
 //! other window are ignored.
@@ -29,21 +29,21 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{MessageEvent, Window};
 use yew::prelude::*;
 
-/// The version of the messages.
+/// The version of the message format.
 const VERSION: f64 = 1.0;
-/// The shortest time between two messages that only report the time, in ms.
+/// The minimum interval between `timeupdate` events.
 const TIME_MS: f64 = 100.0;
 
-/// The messages that are not answered yet. They outlive the run that received them.
+/// The parent page's requests that the embed has not answered yet. They outlive the run that received them.
 #[derive(Default)]
 struct Inbox {
-    /// Requests that wait for an earlier one.
+    /// Requests that are queued behind the one in progress.
     waiting: RefCell<VecDeque<JsValue>>,
     /// The ids of messages that will be answered when the run that they ask for is ready.
     later: RefCell<Vec<JsValue>>,
 }
 
-/// A request of the surrounding page.
+/// A request from the parent page.
 #[derive(Debug)]
 enum Deed {
     /// Start playing.
@@ -52,9 +52,9 @@ enum Deed {
     Pause {},
     /// Go to a time, in ms.
     Seek { at: f64 },
-    /// Go to the next moment at which a claim comes true.
+    /// Seek to the next time at which a condition on the run, given as JSON, becomes true.
     Until { claim: Value },
-    /// Open a scenario: its name in the gallery, or a document.
+    /// Open a scenario, given as a gallery name or as JSON.
     Open { scenario: Value, at: Option<f64> },
     /// Start again and undo all changes.
     Restart {},
@@ -65,7 +65,8 @@ enum Deed {
 }
 
 impl Deed {
-    /// Reads a request; `None` if a field is missing, unknown or of another type. A derived reader is ten times as large.
+    /// Parses a request, or returns `None` if a field is missing, unknown or has the wrong type. A derived
+    /// deserializer would be ten times as large.
     fn of(message: &Value) -> Option<Self> {
         let optional = |name: &str| message.get(name).filter(|value| !value.is_null());
         let text = |name| optional(name).map_or(Some(None), |value| Some(Some(value.as_str()?.to_owned())));
@@ -89,7 +90,7 @@ impl Deed {
     }
 }
 
-/// The arguments of each request, for the answer to a wrong one.
+/// A description of each request's arguments, used in error replies.
 const DEEDS: [(&str, &str); 8] = [
     ("play", "no arguments"),
     ("pause", "no arguments"),
@@ -101,10 +102,10 @@ const DEEDS: [(&str, &str); 8] = [
     ("step", "only `by`, which must be 1 or -1"),
 ];
 
-/// The state of the run, as it is reported.
+/// The state of the run as reported to the parent page.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 struct State {
-    /// The moment on show, in ms.
+    /// The playhead position, in ms.
     at: f64,
     /// The length of the run, in ms.
     duration: f64,
@@ -113,11 +114,11 @@ struct State {
     verdicts: Vec<Verdict>,
 }
 
-/// The status of a property at the moment on show.
+/// The status of a property at the playhead.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 struct Verdict {
     property: &'static str,
-    /// Whether it holds; `None` if that is not decided.
+    /// Whether the property holds, or `None` if that is undecided.
     holds: Option<bool>,
 }
 
@@ -145,7 +146,7 @@ impl State {
     }
 }
 
-/// The window of the surrounding page; `None` if there is none.
+/// Returns the parent page's window, or `None` if this page is not in an iframe.
 fn around() -> Option<Window> {
     dom::window()?.parent().ok().flatten().filter(|_| dom::is_framed())
 }
@@ -181,15 +182,16 @@ fn send(message: &Object) {
     }
 }
 
-/// An answer that says why a request was refused.
+/// Builds a reply that says why a request was rejected.
 fn refusal(why: &str) -> Object {
     let fields = Object::new();
     put(&fields, "error", &why.into());
     fields
 }
 
-/// Listens for requests of the surrounding page and answers them in order: when `act` is done, or if it returns `None`,
-/// when the next run is ready. Messages from other windows, or without the field `quorate`, are ignored.
+/// Listens for requests from the parent page and replies to them in order. A reply is sent when `act` completes or,
+/// if it returns `None`, when the next run is ready. Messages from other windows or without a `quorate` field are
+/// ignored.
 fn listen(
     page: &Page,
     act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static,
@@ -198,7 +200,7 @@ fn listen(
     let window = dom::window()?;
     let get = |data: &JsValue, name: &str| Reflect::get(data, &name.into()).unwrap_or(JsValue::UNDEFINED);
     let inbox = page.state::<Inbox>();
-    // Only the listener keeps this alive, so that a run that is gone takes no further request.
+    // Only the listener holds a strong reference, so a run that was replaced handles no more requests.
     let state = Rc::new((act, Cell::new(false), Rc::clone(&inbox)));
     let go_on = move || {
         if state.1.replace(true) {
@@ -231,7 +233,7 @@ fn listen(
     }))
 }
 
-/// The request in a message, or a sentence that says what was expected.
+/// Parses the request in a message, or returns an error that says what was expected.
 fn read(message: &JsValue) -> Result<Deed, String> {
     let deed = Object::assign(&Object::new(), message.unchecked_ref());
     let version = Reflect::get(&deed, &"quorate".into()).ok().and_then(|version| version.as_f64());
@@ -242,7 +244,7 @@ fn read(message: &JsValue) -> Result<Deed, String> {
         let _ = Reflect::delete_property(&deed, &name.into());
     }
     let asked = Reflect::get(&deed, &"do".into()).ok().and_then(|name| name.as_string()).unwrap_or_default();
-    // A message may be nested without end, or contain itself. As a text it has limits.
+    // A message may be arbitrarily nested or cyclic. Converting it to JSON text lets us enforce limits.
     let text = JSON::stringify(&deed).unwrap_or_else(|_| "".into());
     if text.length() as usize > LINK_MAX {
         return Err(too_large(text.length() as usize).sentence(Lang::En));
@@ -255,18 +257,18 @@ fn read(message: &JsValue) -> Result<Deed, String> {
     })
 }
 
-/// Says that an option has an unknown value.
+/// Returns the error message for an option with an unknown value.
 fn odd(name: &str, values: &str, asked: &str) -> String {
     say(words::EMBED_ODD, Lang::En, &[("name", name), ("values", values), ("asked", asked)])
 }
 
-/// Opens what a fragment asks for. The surrounding page gets no additional entry in its history.
+/// Navigates to a URL fragment without adding an entry to the parent page's history.
 fn begin(fragment: &str) {
     dom::set_fragment(fragment, None, false);
     dom::dispatch("hashchange");
 }
 
-/// Opens a scenario in the present mode.
+/// Opens a scenario in the current view mode.
 fn open(page: &Page, scenario: &Value, at: Option<f64>) {
     let text = scenario.as_str().map_or_else(|| scenario.to_string(), str::to_owned);
     let field = if text.trim_start().starts_with('{') { "json" } else { "scenario" };
@@ -303,11 +305,11 @@ pub(super) struct RefusedProps {
     pub(super) why: AttrValue,
 }
 
-/// Shows why there is no run.
+/// Shows the error that prevented the run from opening.
 #[component]
 pub(super) fn Refused(props: &RefusedProps) -> Html {
     let update = use_force_update();
-    // Not an effect, for the same reason as in `Around`.
+    // This is not an effect, because a message could arrive before the effect runs.
     let _heard = use_memo(props.why.clone(), |why| {
         let (why, page) = (why.clone(), props.page.clone());
         listen(&props.page, async move |deed| {
@@ -363,9 +365,9 @@ struct Told {
     run: Option<(State, Rc<Scenario>)>,
     stop: usize,
     goal: bool,
-    /// When the time was last reported.
+    /// The wall-clock time of the last `timeupdate` event sent to the parent page, in ms.
     at_ms: f64,
-    /// Reports the time again later, if it was too early to do so.
+    /// The timer for a time update that was throttled.
     again: Option<Timeout>,
     /// The width of the frame, and the height that was requested for it.
     size: (i32, i32),
@@ -377,7 +379,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let (lang, asked) = (*lang, props.asked);
     let update = use_force_update();
-    // Not an effect, as the next message could arrive before that runs.
+    // This is not an effect, because the next message could arrive before the effect runs.
     let _heard = use_memo((), |()| {
         let props = props.clone();
         listen(host.page(), async move |deed| carry_out(&props, deed).await)
@@ -422,7 +424,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
     }
 }
 
-/// The address of the whole page with the same run at the same moment.
+/// Returns the URL that opens the same run at the same time in the full page.
 fn whole(link: &str, at: Time, mode: Mode) -> String {
     format!("{}{link}&t={}&open={}", dom::base_address(), at.as_ms(), mode.name())
 }
@@ -438,7 +440,7 @@ pub(crate) fn open_whole(host: &Host, mode: Mode) {
     }
 }
 
-/// Goes to a moment. One that is far from a checkpoint is reached in several tasks, as a hidden frame gets no
+/// Moves the playhead. A time far from a checkpoint is reached over several tasks, because a hidden iframe gets no
 /// animation frames.
 async fn seek(host: &Host, at: Time) {
     host.act(Action::SeekPast(at));
@@ -490,8 +492,8 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
     Ok(Some(host.read(|session| object(&State::of(session)))))
 }
 
-/// The next time at which a claim comes true. It is always about the scenario's own protocol, whichever lab has the
-/// focus.
+/// Returns the next time at which a claim becomes true. The claim always refers to the first run, even if the
+/// comparison run has the focus.
 async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
     let (lang, scenario) = (host.lang(), host.read(|session| Rc::clone(session.scenario())));
     let computing = || words::EMBED_COMPUTING.get(lang).to_owned();
@@ -588,20 +590,22 @@ fn own(selector: &str) -> i32 {
     found.map_or(0, |element| element.client_height())
 }
 
-/// The height of a run above its table, in px.
+/// The height in px of an embed's run view when a narrow layout stacks it above the fault-tolerance table or the
+/// code editor.
 const STACKED: i32 = 620;
-/// The most height that a table beside its run asks for. A longer one scrolls, so that the run stays in sight.
+/// The maximum iframe height in px requested for a fault-tolerance table beside the run. A longer table scrolls so
+/// that the run stays visible.
 const BESIDE_MAX: i32 = 680;
 
-/// The most height that a sequence diagram asks for. A longer one scrolls.
+/// The maximum height requested for a sequence diagram. A taller diagram scrolls.
 const SEQUENCE_MAX: i32 = 1_100;
 
-/// The width of the frame, and the height that the run needs, given that of its sequence diagram.
+/// Returns the iframe's width and the height that the run needs. `sequence` is the height of the sequence diagram.
 fn wanted(asked: Asked, nodes: usize, sequence: i32) -> (i32, i32) {
     let root = dom::document().and_then(|document| document.document_element());
     let width = root.map_or(0, |root| root.client_width());
     let caption = if width < 560 { 120 } else { 70 };
-    // In a narrow frame the picture is upright.
+    // In a narrow iframe, the diagram uses a portrait layout.
     let stage = if width < 560 { 430 } else { (width / 2).clamp(360, 450) };
     let lanes = 78 + 26 * nodes.min(12) as i32;
     let transport = if asked.controls == Controls::None { 0 } else { 46 };

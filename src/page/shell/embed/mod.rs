@@ -1,4 +1,4 @@
-//! The page inside another page: the run that its address names, and the colours that it takes over.
+//! Embedding in another page: opens the run that the URL names, and adopts the parent page's colours.
 
 mod around;
 mod step;
@@ -22,10 +22,10 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The fields of the scenario that may be edited, from `edits=weights,faults`; `None`: all.
+/// Parses the scenario fields that may be edited from a query such as `edits=weights,faults`. `None` means all fields.
 ///
 /// # Errors
-/// The name that is not such a field.
+/// Returns the first name that is not an editable field.
 fn edits() -> Result<Option<Vec<&'static str>>, String> {
     let names = query().and_then(|query| query.get("edits")).unwrap_or_else(|| "all".to_owned());
     let known =
@@ -37,11 +37,10 @@ fn edits() -> Result<Option<Vec<&'static str>>, String> {
     }
 }
 
-/// For a dark and a light background, the range of each colour channel in which all of this page's texts are
-/// readable.
+/// The ranges of RGB channel values, for dark and light backgrounds, on which all of this page's text is readable.
 const GROUNDS: [std::ops::RangeInclusive<u8>; 2] = [0..=45, 240..=255];
 
-/// Takes over the background of the surrounding page, `rgb(20, 22, 30)`, if all texts are readable on it.
+/// Adopts the parent page's background colour, such as `rgb(20, 22, 30)`, if all text is readable on it.
 fn stand_on(ground: &str) {
     let channels = ground.strip_prefix("rgb(").and_then(|rest| rest.strip_suffix(')'));
     let channels = channels.map(|list| list.split(',').map(|channel| channel.trim().parse().ok()).collect());
@@ -59,21 +58,21 @@ fn stand_on(ground: &str) {
     }
 }
 
-/// Takes over the accent colour of the surrounding page, with its lightness limited so that it is readable on
-/// all [`GROUNDS`]. Anything but a CSS colour, such as `auto`, restores this page's own.
+/// Adopts the parent page's accent colour, limiting its lightness so that it is readable on all
+/// [`READABLE_BACKGROUNDS`]. A value that is not a CSS colour, such as `auto`, restores the default.
 fn take_accent(accent: &str) {
     let root = dom::document().and_then(|document| document.document_element());
     let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) else { return };
     let readable =
         format!("light-dark(lch(from {accent} min(l, 44) c h / 1), lch(from {accent} max(l, 66) c h / 1))");
-    // A custom property accepts any text, so the browser checks the colour in a standard one.
+    // A custom property accepts any text, so use a standard property to make the browser validate the colour.
     dom::set_root_property("accent-color", "");
     dom::set_root_property("accent-color", &readable);
     dom::set_root_property("--accent", &root.style().get_property_value("accent-color").unwrap_or_default());
 }
 
-/// Reports an unknown value of an option in the query, in a sentence. Unknown parameters are ignored, because other
-/// sites add their own to an address.
+/// Returns an error message if an option in the query is invalid. Unknown parameters are ignored because other
+/// sites add their own to URLs.
 fn mistyped(lang: Lang) -> Option<String> {
     let query = query()?;
     if dom::fragment().trim_start_matches('#').is_empty()
@@ -131,7 +130,7 @@ pub(crate) async fn begin(root: Element, page: Page) {
     yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { page, first }).render();
 }
 
-/// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
+/// Opens the run that the URL names, or returns the reason why it cannot be shown. It never falls back to another run.
 async fn named(page: &Page) -> Result<Begun, OpenError> {
     let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
@@ -162,12 +161,13 @@ struct EmbeddedProps {
     first: Result<Begun, String>,
 }
 
-/// The run, or why there is none. The surrounding page may change the address or restart the run.
+/// The root component of an embed, which shows the run or an error. The parent page may change the URL or restart
+/// the run.
 #[component]
 fn Embedded(props: &EmbeddedProps) -> Html {
     let shown = use_state(|| (0_u32, props.first.clone()));
     let (set, page) = (shown.setter(), props.page.clone());
-    // Not an effect, as the address could change before that runs.
+    // This is not an effect, because the URL could change before the effect runs.
     let _heard = use_memo((), move |()| {
         let latest = Rc::new(Cell::new(0));
         dom::window().map(|window| {

@@ -1,16 +1,16 @@
-//! The request `step`: one press of a presenter's clicker. Every run comes to an end at which it is refused, so
-//! that the surrounding page can go on to its next slide.
+//! Handles the `step` request, which is one press of a presenter's clicker. Every run eventually reports that it
+//! has no further step, so the parent page can advance to its next slide.
 
 use crate::host::Host;
 use crate::platform::dom;
 use quorate::session::{Action, Selection, Session};
 
-/// Wall time for computing in one task, in ms.
+/// How long the embed may simulate before it yields to the browser, in ms.
 const SLICE_MS: f64 = 8.0;
 
-/// Goes to the next caption (`by` is 1) or to the previous one (-1), and returns whether there was one.
-/// A question takes a step of its own, which shows the answer. A goal is left, whether it is reached or not, and
-/// the presenter's changes to a story are undone.
+/// Moves to the next caption (`by` is 1) or the previous one (-1), and returns whether there was one. Revealing a
+/// question's answer is a separate step. Any active goal is abandoned, and the presenter's edits to the story's run
+/// are undone.
 pub(super) async fn step(host: &Host, by: i32) -> bool {
     let has_story = host.read(|session| !session.origin().story.is_empty());
     if !has_story && host.page().asked().is_figure {
@@ -50,7 +50,8 @@ fn start(host: &Host) -> bool {
     waits
 }
 
-/// Computes until the run and the moment that were asked for are on show. A hidden frame gets no animation frames.
+/// Computes until the requested run and time are displayed. This is needed because a hidden iframe gets no
+/// animation frames.
 async fn catch_up(host: &Host) {
     let is_behind = |session: &Session| session.computing().is_some() || session.is_awaited();
     while host.read(is_behind) {

@@ -1,4 +1,4 @@
-//! A crash as a slider along its lane. Its values are the gaps between the node's messages.
+//! A slider that moves a crash along its node's lane. It snaps to the gaps between the node's messages.
 
 use super::Hands;
 use crate::canvas::words;
@@ -10,10 +10,10 @@ use quorate::session::{Action, Side};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The distance by which the area that takes a finger exceeds the mark, in px.
+/// How far the touch target extends beyond the crash marker.
 const REACH: f64 = 5.0;
 
-/// The hands of the view. They are never equal, because the layout behind them may have changed.
+/// Wraps the view's handlers as a prop that never compares equal, because the underlying layout may have changed.
 #[derive(Clone)]
 pub(super) struct Held(pub(super) Hands);
 
@@ -26,9 +26,9 @@ impl PartialEq for Held {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct CrashProps {
     pub(super) hands: Held,
-    /// The index of the crash among the faults that are switched on.
+    /// The index of the crash among the enabled faults.
     pub(super) fault: usize,
-    /// The area of its mark on the strip: left, top, width and height.
+    /// The bounds of the crash marker in the diagram: left, top, width and height.
     pub(super) area: [f64; 4],
 }
 
@@ -45,7 +45,7 @@ impl CrashProps {
             .unwrap_or_default()
     }
 
-    /// The index of the position that is nearest to the pointer.
+    /// Returns the index of the crash slider's snap position that is nearest to the pointer.
     fn nearest(&self, event: &PointerEvent) -> Option<usize> {
         let (x, y) = self.hands.0.strip.borrow().point(event)?;
         let distance = |position: &CrashPosition| (position.point.0 - x).hypot(position.point.1 - y);
@@ -70,7 +70,7 @@ impl CrashProps {
 
 #[component]
 pub(super) fn Crash(props: &CrashProps) -> Html {
-    // The position to which the pointer points while it holds the crash.
+    // The position under the pointer while the crash is being dragged.
     let aimed = use_state_eq(|| None::<usize>);
     let (positions, view) = (props.positions(), props.hands.0.props.borrow().clone());
     let Some(current) = positions.iter().position(|position| position.is_current) else {
@@ -108,7 +108,7 @@ pub(super) fn Crash(props: &CrashProps) -> Html {
                 "End" => last,
                 _ => return,
             });
-            // The slider is drawn anew if the change alters the layout of the page.
+            // Restore the focus, because the slider is recreated if the edit changes the page layout.
             crate::platform::dom::focus_soon(props.id());
             event.prevent_default();
             event.stop_propagation();

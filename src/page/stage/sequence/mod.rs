@@ -1,5 +1,5 @@
-//! The Sequence view: a strip that follows the playhead and scrolls back, with menus for its messages and answers. It
-//! belongs to the part of the page that is fetched later.
+//! The Sequence view: a scrollable sequence diagram that follows the playhead, with menus for messages and replies.
+//! This module is loaded lazily.
 //!
 //! Only a few hundred requests are laid out at a time, so the cost does not depend on the length of the run.
 
@@ -30,7 +30,7 @@ pub(crate) fn sequence(props: SequenceProps) -> Html {
     html! { <Sequence ..props /> }
 }
 
-/// What the handlers of the view's events work on.
+/// The state shared by the Sequence view's event handlers.
 #[derive(Clone)]
 struct Hands {
     props: Rc<RefCell<SequenceProps>>,
@@ -44,14 +44,14 @@ impl Hands {
         self.props.borrow().host.clone()
     }
 
-    /// Changes the strip, and renders it again if the change says so.
+    /// Applies `change` to the viewport, and renders again if it returns `true`.
     fn change(&self, change: impl FnOnce(&mut Strip, &Session, &SequenceProps) -> bool) {
         if self.host().read(|session| change(&mut self.strip.borrow_mut(), session, &self.props.borrow())) {
             self.again.force_update();
         }
     }
 
-    /// Selects what was tapped, or nothing. A second tap on the same thing also selects nothing.
+    /// Selects the tapped target. Tapping empty space or the selected target clears the selection.
     fn tap(&self, target: Option<Target>, from: Option<SvgElement>) {
         let (host, side) = (self.host(), self.props.borrow().side);
         let target = target.filter(|target| self.strip.borrow().chosen != Some(*target));
@@ -81,7 +81,7 @@ impl Hands {
         props.host.read(|session| strip.sequence()?.message_at(&props.sight(session), strip.point(event)?))
     }
 
-    /// Turns the mouse wheel into scrolling along time, which continues into the messages that are not laid out yet.
+    /// Scrolls along the time axis with the mouse wheel, laying out more messages when an end is reached.
     fn on_wheel(&self, event: &WheelEvent) {
         let is_sideways = event.delta_x().abs() > event.delta_y().abs();
         let by = if is_sideways { event.delta_x() } else { event.delta_y() };

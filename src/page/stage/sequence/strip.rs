@@ -1,4 +1,4 @@
-//! The part of the run that is laid out, and the place to which it is scrolled.
+//! The viewport of the Sequence view: which part of the run is laid out, and the scroll position.
 
 use crate::host::{ByAddress, SequenceProps};
 use crate::platform::dom;
@@ -12,19 +12,19 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{MouseEvent, NodeRef};
 
-/// While the run plays, the shortest time between two layouts in ms, and the same as a multiple of the time that
-/// the last layout took.
+/// The minimum interval between layouts during playback, as (milliseconds, multiple of the last layout's duration).
+/// The longer interval applies.
 const PAUSE: (f64, f64) = (80.0, 4.0);
-/// The distance from an end within which the strip is at that end, in px.
+/// A scroll position within this distance of an end counts as being at that end.
 const NEAR: f64 = 2.0;
-/// The room before the first step of a round that has its heading, in px.
+/// The space left for the heading of a round of messages when the view scrolls to that round.
 const LEAD: f64 = 60.0;
 
-/// All that a layout depends on.
+/// The inputs of the sequence diagram's layout, which is recomputed when any of them changes.
 #[derive(PartialEq)]
 struct Inputs {
     scenario: ByAddress,
-    /// The last event on show, unless the strip ends before it.
+    /// The event at the playhead, or `None` if the laid-out range ends before it.
     event: Option<u32>,
     start: Option<usize>,
     size: (f64, f64),
@@ -40,25 +40,26 @@ pub(super) struct Strip {
     pub(super) view: NodeRef,
     pub(super) scroller: NodeRef,
     pub(super) sheet: NodeRef,
-    /// The round, answer or event that is selected.
+    /// The round of messages, reply or event that is selected in the sequence diagram.
     pub(super) chosen: Option<Target>,
     /// The shapes in and near the viewport.
     pub(super) drawing: Drawing,
-    /// The height of the diagram when it was first laid out at this width, in px.
+    /// The height that the whole sequence diagram needed when it was first laid out at the viewport's current width.
     pub(super) first_height: i32,
     laid_out: Option<(Inputs, Sequence)>,
-    /// What the drawing is for: the position in viewports, and the selected message.
+    /// The scroll position (in viewport lengths) and the selected message for which `drawing` was made.
     drawn: Option<(i32, Option<MessageName>)>,
-    /// The record with which the strip begins; `None` while it follows the playhead.
+    /// The first trace record to lay out, or `None` while the view follows the playhead.
     start: Option<usize>,
-    /// The scroll position, and the one that the scroller was last known to have.
+    /// The desired scroll offset along the time axis, in px. It is written to the DOM after each render.
     position: f64,
     known: f64,
-    /// A record that keeps its distance from the edge when other records are laid out.
+    /// The index of a trace record and its offset in px from the viewport's edge. The offset is preserved when more
+    /// records are laid out, so that the view does not jump.
     anchor: Option<(usize, f64)>,
     has_earlier: bool,
     at: Time,
-    /// The time before which there is no new layout while the run plays, in ms.
+    /// The earliest wall-clock time of the next layout during playback.
     rests_until: f64,
 }
 
@@ -107,12 +108,12 @@ impl Strip {
         }
     }
 
-    /// Whether the moment on show needs a new layout.
+    /// Returns whether the layout is out of date and should be recomputed now.
     pub(super) fn is_due(&mut self, session: &Session, props: &SequenceProps) -> bool {
         let is_stale = self.laid_out.as_ref().is_none_or(|(known, _)| *known != self.inputs(session, props));
         let waits = is_stale && self.is_resting(session);
         if waits {
-            // The run may hold still now, and the change must not be forgotten.
+            // Request another frame so that the change is still rendered if playback stops now.
             props.host.repaint();
         }
         is_stale && !waits
@@ -155,7 +156,7 @@ impl Strip {
             if let Some(whole) = whole.as_ref().filter(|_| is_resized || is_other_run) {
                 self.first_height = height(whole).ceil() as i32;
             }
-            // A frame that is too low for the whole exchange scrolls like the page.
+            // If the iframe is too short for the whole exchange, use the scrolling layout, as the full page does.
             let whole = whole.filter(|whole| height(whole) <= sight.size.1);
             let sequence = whole.unwrap_or_else(|| Sequence::scrolling(&sight, self.start));
             if let Some((record, offset)) = self.anchor.take() {
@@ -163,7 +164,7 @@ impl Strip {
             }
             self.has_earlier = sequence.earlier(&sight).is_some();
             (self.laid_out, self.drawn) = (Some((inputs, sequence)), None);
-            // The layout decides whether the strip ends before the playhead.
+            // The layout determines whether the laid-out range ends before the playhead.
             let inputs = self.inputs(session, props);
             if let Some((known, _)) = &mut self.laid_out {
                 *known = inputs;
@@ -243,7 +244,7 @@ impl Strip {
         self.position > f64::from(end) - NEAR
     }
 
-    /// Lays out the messages beyond one end of the strip, if it is at that end. Returns whether there are any.
+    /// Extends the layout past one end if the view is scrolled to that end. Returns whether there are more messages.
     pub(super) fn load_beyond(&mut self, is_later: bool, session: &Session, props: &SequenceProps) -> bool {
         let is_there =
             self.anchor.is_none() && if is_later { self.is_at_end() } else { self.position < NEAR };
@@ -258,7 +259,8 @@ impl Strip {
         true
     }
 
-    /// Goes to the start of the run, or back to the playhead.
+    /// Scrolls to the playhead if `to_end` is set, and otherwise to the start of the run. Always returns `true`, to
+    /// request a render.
     pub(super) fn jump(&mut self, to_end: bool, session: &Session, props: &SequenceProps) -> bool {
         self.on_scroll(session, props);
         if to_end || !self.is_at_start() {
@@ -267,31 +269,31 @@ impl Strip {
         true
     }
 
-    /// The left edge of the viewport on the strip.
+    /// Returns the viewport's left edge in diagram coordinates.
     pub(super) fn left_edge(&self) -> f64 {
         if self.is_vertical() { 0.0 } else { self.position }
     }
 
-    /// The point of the strip under the pointer.
+    /// Returns the pointer's position in diagram coordinates.
     pub(super) fn point(&self, event: &MouseEvent) -> Option<(f64, f64)> {
         let frame = self.sheet.cast::<Element>()?.get_bounding_client_rect();
         Some((f64::from(event.client_x()) - frame.left(), f64::from(event.client_y()) - frame.top()))
     }
 
-    /// The area of a message or an answer in the viewport.
+    /// Returns the left, top, width and height of a message or reply, relative to the viewport.
     pub(super) fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
         let mut area = self.sequence()?.area(sight, target)?;
         area[usize::from(self.is_vertical())] -= self.position;
         Some(area)
     }
 
-    /// The voters that the selected round has counted, and its hue.
+    /// Returns the nodes whose votes were counted in the selected round of messages, and that round's colour index.
     pub(super) fn votes(&self) -> Option<(NodeSet, u8)> {
         let Target::Round(round) = self.chosen? else { return None };
         self.sequence()?.votes(round)
     }
 
-    /// The first round in the viewport, at which Tab stops.
+    /// Returns the element that the Tab key focuses, which is the first round of messages in the viewport.
     pub(super) fn tab_stop(&self) -> Option<Target> {
         let sequence = self.sequence()?;
         let (first, _) = sequence.record_at(self.position + sequence.margin())?;

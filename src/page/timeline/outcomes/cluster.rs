@@ -1,4 +1,4 @@
-//! Draws the leaders, lock holders and outages of a run. Each shard has a band of the row, and so do the locks.
+//! Draws the leaders, lock holders and outages of a run. The row has one horizontal band per shard and one for locks.
 
 use super::{Canvas, titled};
 use quorate::draw::{Shape, round};
@@ -7,27 +7,28 @@ use quorate::model::{ArgKind, Lang, OutageCause, Text, Time, said};
 use quorate::verdict::{Finding, RunResult, RunSummary, Tenure};
 use quorate::view::hue;
 
-/// The least height of a bar with a label, in px at the usual size of letters.
+/// The minimum height of a bar that gets a label, at the default font size.
 const LABELLED: f64 = 9.5;
-/// The least distance between the ends of two bars that are both drawn, in px.
+/// The minimum drawn width of a leader or outage bar. A narrower bar is skipped if it ends within this distance of
+/// the previous one.
 const DISTINCT: f64 = 2.0;
 
-/// The top and the height of a part of the row.
+/// The top and height of a horizontal band in the row.
 type Band = (f64, f64);
 
-/// A period in the row.
+/// A bar that covers a period of time, such as a leadership or an outage.
 struct Bar {
     from: Time,
     until: Time,
     band: Band,
     class: String,
-    /// Its description, and shorter forms of that.
+    /// The bar's description, followed by shorter alternatives.
     texts: Vec<String>,
-    /// The part that no other bar covers.
+    /// The start and end of the longest part of this bar that no outage covers. The label is placed there.
     visible: (Time, Time),
 }
 
-/// The cause of an outage in a few words, with and without its numbers.
+/// Returns short labels for the cause of an outage, from the most to the least detailed.
 fn cause_labels(cause: OutageCause, lang: Lang) -> Vec<String> {
     let (short, numbers) = match cause {
         OutageCause::NoServer => (text!("no server"), None),
@@ -51,7 +52,7 @@ fn cause_labels(cause: OutageCause, lang: Lang) -> Vec<String> {
     long.into_iter().chain([short.get(lang).to_owned(), said!(lang, "outage")]).collect()
 }
 
-/// The longest part of a period that none of these bars covers. They are in the order of their starts.
+/// Returns the longest part of a period that no bar covers. The bars must be sorted by start time.
 fn uncovered((mut from, until): (Time, Time), bars: &[Bar]) -> (Time, Time) {
     let mut longest = (from, from);
     for (start, end) in bars.iter().map(|bar| (bar.from.min(until), bar.until)).chain([(until, until)]) {
@@ -64,7 +65,7 @@ fn uncovered((mut from, until): (Time, Time), bars: &[Bar]) -> (Time, Time) {
 }
 
 impl Canvas<'_> {
-    /// Whether a period is on the axis, and not within a pixel or two of the last one. This bounds the number of bars.
+    /// Returns whether a period is visible and can be told apart from the previous bar. This bounds the number of bars.
     fn is_distinct(&self, (from, until): (Time, Time), last_end: &mut f64) -> bool {
         let own = (self.x(from), self.x(until));
         let is_distinct = own.0 < own.1 && (own.1 - own.0).max(own.1 - *last_end) >= DISTINCT;
@@ -74,7 +75,8 @@ impl Canvas<'_> {
         is_distinct
     }
 
-    /// The bars of leaders or lock holders. Those that overlap share the height of the band.
+    /// Returns one bar for each period in which a node leads or holds the lock. Bars that overlap in time are drawn
+    /// at half height.
     fn tenures<'a>(
         &self,
         all: impl Iterator<Item = &'a Tenure>,
@@ -127,7 +129,7 @@ impl Canvas<'_> {
                     "outage: {cause}",
                     cause = self.host.named(&explain::cause(cause, self.lang))
                 );
-                // Participants that are in doubt hold their locks, which is worse than a coordinator that is merely away.
+                // In-doubt participants hold their locks, which is worse than a coordinator that is merely unavailable.
                 let is_blocked =
                     |own: &&Tenure| own.from.0 < until && own.until.is_none_or(|(at, _)| at >= until);
                 let in_doubt =
@@ -158,7 +160,7 @@ impl Canvas<'_> {
                 })
             };
             let mut outages: Vec<Bar> = periods.filter_map(outage).collect();
-            // Neighbours whose causes differ only in their numbers share the labels without numbers.
+            // Merge adjacent outages whose causes differ only in their numbers, and keep the labels without numbers.
             outages.dedup_by(|next, last| {
                 let shared =
                     Vec::from_iter(last.texts.iter().filter(|text| next.texts.contains(text)).cloned());
@@ -188,7 +190,7 @@ impl Canvas<'_> {
         bars
     }
 
-    /// The row of the cluster, with a flag at the first violation.
+    /// Draws the timeline row that shows the cluster's leaders and outages, with a flag at the first safety violation.
     pub(super) fn cluster(&self, run: &RunSummary, epochs: ArgKind, band: Band) -> Shape {
         let (lang, mut bars) = (self.lang, self.bars(run, epochs, band));
         // An empty track after a question would suggest that no node leads.

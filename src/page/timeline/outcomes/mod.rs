@@ -15,31 +15,32 @@ use std::rc::Rc;
 use std::sync::Arc;
 use yew::prelude::*;
 
-/// The most items of a row that are read out by a screen reader.
+/// The maximum number of items in a row's description for screen readers.
 const SPOKEN_MAX: usize = 12;
 
-/// What the rows are drawn with.
+/// Draws the timeline rows that summarise a run's client requests, leaders and outages.
 struct Canvas<'a> {
     host: &'a Host,
     lanes: Lanes,
     lang: Lang,
-    /// The time of an unanswered question, whose answer must not be given away.
+    /// The time of the story's next unanswered quiz question. Later outcomes are hidden so that they do not give
+    /// away the answer.
     question: Option<Time>,
 }
 
 impl Canvas<'_> {
-    /// The position of a time, within the axis.
+    /// Returns the x coordinate of a time, clamped to the axis.
     fn x(&self, at: Time) -> f64 {
         self.lanes.x(at).clamp(self.lanes.left, self.lanes.width - self.lanes.right)
     }
 
-    /// The first of some texts that fits between two positions.
+    /// Returns a label with the first of `texts` that fits between two x coordinates.
     fn label(&self, class: &str, (left, right): (f64, f64), y: f64, texts: &[&str]) -> Option<Shape> {
         let text = texts.iter().find(|text| label_room(text, self.lanes.scale) - 8.0 <= right - left)?;
         Some(Shape::words(class, (left + 5.0, y), *text))
     }
 
-    /// A row as an image, whose description lists its first items.
+    /// Groups a row's shapes into an image whose accessible name lists the first items.
     fn row(
         &self,
         class: &str,
@@ -54,7 +55,7 @@ impl Canvas<'_> {
     }
 }
 
-/// Shapes with a tooltip.
+/// Groups shapes and gives them a tooltip.
 fn titled(class: impl Into<String>, text: String, mut shapes: Vec<Shape>) -> Shape {
     shapes.insert(0, Shape { text, ..Shape::new("title", "") });
     Shape::group(class, shapes)

@@ -6,14 +6,14 @@ use quorate::explain;
 use quorate::model::{Lang, Outcome, Text, said};
 use quorate::verdict::{Request, RequestOutcome, RunSummary};
 
-/// The radius of a mark, in px at the usual size of letters.
+/// The radius of a request marker at the default font size.
 const RADIUS: f64 = 7.5;
-/// The least distance between the centres of two marks, in radii.
+/// The minimum distance between the centres of two request markers, in multiples of the marker radius.
 const PITCH: f64 = 2.3;
-/// The most requests whose marks are moved apart.
+/// With up to this many requests, overlapping markers are moved apart.
 const FEW: usize = 5;
 
-/// How a request is drawn, the most important first.
+/// How a request is drawn. The variants are ordered from most to least important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Look {
     Lost,
@@ -25,14 +25,15 @@ enum Look {
     Mismatched,
     Open,
     Succeeded,
-    /// Whether it is lost later could give away the answer to a question.
+    /// A request that is shown only as acknowledged, because showing whether it is later lost could give away the
+    /// answer to a quiz question.
     Acknowledged,
-    /// Its outcome could give away the answer to a question.
+    /// A request whose outcome is hidden, because it could give away the answer to the story's next quiz question.
     Withheld,
 }
 
 impl Look {
-    /// Its CSS class, and its description.
+    /// Returns the CSS class of a request's marker and the label of its outcome, such as "timed out".
     const fn style(self) -> (&'static str, Text) {
         match self {
             Self::Lost => ("request solid tone-bad", text!("acknowledged, then lost")),
@@ -97,9 +98,10 @@ impl Canvas<'_> {
         }
     }
 
-    /// The row of a run's requests. Exceptions get marks first, and a request without room for a mark is a tick.
+    /// Draws the Requests row. Unusual outcomes get markers first, and a request without room for a marker is drawn
+    /// as a tick.
     pub(super) fn requests(&self, run: &RunSummary, is_original: bool, y: f64) -> Shape {
-        // A live run is always waiting for something, so that needs no note.
+        // A live run always has pending requests, so they need no note.
         let is_live = self.host.read(quorate::session::Session::is_live);
         let (lang, radius) = (self.lang, RADIUS * self.lanes.scale);
         let mut all: Vec<(Look, &Request)> =
@@ -125,7 +127,7 @@ impl Canvas<'_> {
                 {
                     marked.push((x, look, request));
                 } else if (x - last).abs() >= 2.0 {
-                    // It is taller than a mark where one may cover it.
+                    // Make the tick taller than a marker if a marker could cover it.
                     let reach = radius * if is_crowded && look >= Look::Mismatched { 0.6 } else { 1.4 };
                     ticks += &format!("M{} {}v{}", round(x), round(y - reach), round(2.0 * reach));
                     ticked.push(x);

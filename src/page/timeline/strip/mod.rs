@@ -1,7 +1,8 @@
-//! The strip below a timeline: the ranges of a parameter's values whose runs have the same kind of outcome.
+//! The outcome bar below a timeline. It divides a parameter's values into ranges whose runs have the same kind of
+//! outcome.
 //!
-//! The times of a fault lie on the axis of the timeline. The ranges of any other parameter are equally wide, and
-//! stand in a box of their own so that they are not read as times.
+//! Ranges of fault times are aligned with the timeline's axis. Ranges of other parameters have equal widths and are
+//! drawn in a separate box so that they are not mistaken for times.
 
 mod search;
 pub(crate) mod shapes;
@@ -30,14 +31,17 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The size of a run beyond which its strip is only computed for a parameter in use.
+/// For runs with more trace records than this, the outcome bar is computed only for a parameter that the user has
+/// selected.
 const UNASKED_RECORDS_MAX: usize = 20_000;
-/// The distance from which a mouse and a finger snap into a narrow range, in px.
+/// The distance within which the pointer snaps to a narrow segment of the outcome bar, as (for a mouse, for touch).
 const SNAP: (f64, f64) = (4.0, 10.0);
-/// The margin beside ranges that are not times, in px.
+/// The horizontal margin of the outcome bar when its parameter is not a fault time, so that it is not aligned with
+/// the time axis.
 const INSET: f64 = 6.0;
 
-/// The parameter in use, or else the last edited one. A story begins with its last crash, or its last fault.
+/// Returns the scenario parameter that the outcome bar varies: the selected one, or else the last edited one. A
+/// story defaults to the start of its last crash or, failing that, its last fault.
 pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
     let scenario = session.focused().scenario();
     let chosen =
@@ -61,7 +65,7 @@ pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
     })
 }
 
-/// Whether the user has touched a fault or another parameter, or a link or an embed asks for the strip.
+/// Returns whether the user has selected or edited a parameter, or a link or embed requests the outcome bar.
 fn is_wanted(host: &Host, session: &Session) -> bool {
     if session.is_live() {
         return session.what_changed().is_some();
@@ -76,14 +80,15 @@ fn is_wanted(host: &Host, session: &Session) -> bool {
         || host.is_embedded() && host.page().asked().controls == Controls::Full
 }
 
-/// The strip, if it is wanted and there is a parameter to show.
+/// Renders the outcome bar if it is requested and there is a parameter to show.
 pub(crate) fn strip(props: StripProps) -> Option<Html> {
     let host = &props.panel.host;
     let parameter = host.read(|session| parameter(host, session).filter(|_| is_wanted(host, session)))?;
     Some(html! { <Strip key={format!("{parameter:?}")} {parameter} {props} /> })
 }
 
-/// The ranges with their places.
+/// The layout of the outcome bar, which divides one scenario parameter's values into ranges whose runs have the
+/// same outcome.
 struct Band {
     host: Host,
     lang: Lang,
@@ -91,7 +96,8 @@ struct Band {
     parameter: Parameter,
     ranges: Rc<[OutcomeRange]>,
     lanes: Lanes,
-    /// The range of the present value, if its outcome could give away the answer to a question.
+    /// The index in `ranges` of the range that contains the parameter's current value, if its outcome is hidden so
+    /// as not to give away a quiz answer.
     withheld: Option<usize>,
 }
 
@@ -114,7 +120,8 @@ impl Band {
             || *values.end() >= self.lanes.begin().0 && *values.start() <= self.lanes.end().0 + 1
     }
 
-    /// The range at a position, or a narrow one within reach, and the value there.
+    /// Returns the index of the outcome range at `x` and the parameter value there. Snaps to a narrow range within
+    /// `reach` px.
     fn at(&self, x: f64, reach: f64) -> Option<(usize, u64)> {
         let distance = |index: &usize| {
             let (left, right) = self.extent(*index);
@@ -133,14 +140,15 @@ impl Band {
         Some((index, self.within(index, value)))
     }
 
-    /// The nearest value in a range. A time is a whole millisecond, if the range has one.
+    /// Clamps a parameter value to the outcome range at `index`. A time is rounded to a whole millisecond if the
+    /// range contains one.
     fn within(&self, index: usize, value: u64) -> u64 {
         let (from, until) = self.ranges[index].values.clone().into_inner();
         let unit = if until >= 1_000 && from.div_ceil(1_000) <= until / 1_000 { 1_000 } else { 1 };
         ((value + unit / 2) / unit).clamp(from.div_ceil(unit), until / unit) * unit
     }
 
-    /// Sets the parameter to the next range, or to the previous one.
+    /// Sets the scenario parameter to a value in the next outcome range if `is_up`, or else in the previous one.
     fn step(&self, is_up: bool) {
         let here = index_of(&self.ranges, self.host.value(self.parameter).unwrap_or(0));
         let Some(index) =
@@ -164,7 +172,7 @@ impl Band {
         wording::values(&self.host, self.parameter, &self.ranges[index].values, &self.scenario, self.lang)
     }
 
-    /// The tone, the label and the description of a range.
+    /// Returns the CSS colour class, label and description of the outcome range at `index`.
     fn outcome(&self, index: usize) -> [&str; 3] {
         let range = &self.ranges[index];
         if self.withheld.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
@@ -180,7 +188,8 @@ impl Band {
         }
     }
 
-    /// The texts that a range can carry, in order of preference. A number of votes never stands alone.
+    /// Returns the possible labels for the outcome range at `index`, most informative first. The first that fits is
+    /// drawn.
     fn labels(&self, index: usize) -> Vec<String> {
         let (lang, values) = (self.lang, self.values(index));
         let [long, short] = match self.outcome(index)[1] {
@@ -208,7 +217,7 @@ impl Band {
         order.into_iter().map(shape).collect()
     }
 
-    /// A key for the outcomes whose ranges are all too narrow for their words.
+    /// Renders a legend for the outcomes whose ranges are all too narrow for a label.
     fn key(&self) -> Html {
         let shown = || {
             (0..self.ranges.len()).filter(|index| self.is_shown(*index) && self.parameter.fault().is_some())
@@ -225,7 +234,7 @@ impl Band {
         html! { <div class="strip-key" aria-hidden="true">{ for items }</div> }
     }
 
-    /// The frame around the range of the present value.
+    /// Draws the outline around the range that contains the current value.
     fn frame(&self, index: usize) -> Shape {
         frame_shape(self.is_shown(index).then(|| self.extent(index)), self.lanes.scale)
     }

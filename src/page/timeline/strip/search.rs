@@ -1,4 +1,4 @@
-//! Finds the ranges of the strip, in slices between frames.
+//! Computes the ranges of the outcome bar in time slices between frames.
 
 use crate::host::sliced::in_slices;
 use crate::host::{ByAddress, Host};
@@ -11,18 +11,21 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The values that are tried before borders are sought, and the same for a script, which runs more slowly.
+/// The number of parameter values to simulate before searching for the points at which the outcome changes, as (for
+/// a built-in protocol, for a slower scripted protocol).
 const TRIES: (usize, usize) = (400, 24);
-/// The time between two reports of progress, in ms.
+/// The interval between progress updates.
 const REPORT_MS: f64 = 250.0;
-/// The delay of a search that nobody has asked for, in ms. It lets the page be drawn first.
+/// The delay before a search that the user did not request, which lets the page render first.
 const UNASKED_MS: i32 = 300;
 
-/// All that determines the ranges. It stays the same while the parameter is dragged.
+/// The inputs of the search for a parameter's outcome ranges. They exclude its current value, so that dragging it
+/// does not restart the search.
 #[derive(PartialEq)]
 struct Question {
     range: RangeInclusive<u64>,
-    /// The scenario with the least value, and which of its thresholds are pinned.
+    /// The scenario with the varied parameter at its minimum, and for each quorum phase whether its threshold is
+    /// fixed instead of following the weights.
     scenario: (Scenario, Vec<bool>),
 }
 
@@ -37,8 +40,9 @@ impl Question {
     }
 }
 
-/// Returns the ranges, or else the share of the search that is done. The search begins again when anything but the parameter
-/// changes, and when the parameter comes to rest in a range that was not examined.
+/// Returns the ranges of `parameter` whose runs have the same outcome, or `Err` with the completed fraction while
+/// the search for them is running. The search restarts when anything else in the scenario changes, or when a drag
+/// ends in an unexamined range.
 #[hook]
 pub(super) fn use_ranges(host: &Host, parameter: Parameter) -> Result<Rc<[OutcomeRange]>, f64> {
     let (scenario, follows, is_large) = host.read(|session| {
@@ -76,7 +80,8 @@ pub(super) fn use_ranges(host: &Host, parameter: Parameter) -> Result<Rc<[Outcom
     host.ranges(parameter).ok_or(*progress)
 }
 
-/// Searches for as long as that is `wanted`, and gives the ranges to the host.
+/// Divides the values of `parameter` into ranges whose runs have the same outcome, and stores them in `host`. The
+/// search is cancelled when the owner of `wanted` drops it.
 async fn search(
     host: Host,
     parameter: Parameter,

@@ -2,17 +2,16 @@
 
 use quorate::draw::{Shape, label_room};
 
-/// The height of the band, in px at the usual size of letters.
+/// The height of the outcome bar at the default font size.
 pub(crate) const BAND: f64 = 18.0;
-/// The least width of a range, in px.
 const WIDTH_LEAST: f64 = 3.0;
 
-/// Whether a range has room for a text.
+/// Returns whether `text` fits between the x coordinates `left` and `right` at the given font scale.
 pub(crate) fn fits(text: &str, (left, right): (f64, f64), scale: f64) -> bool {
     label_room(text, scale) - 10.0 <= right - left
 }
 
-/// A range between two positions, with the first of its `texts` that fits.
+/// Draws one segment of the outcome bar between two x coordinates, labelled with the first of `texts` that fits.
 pub(crate) fn range_shape(
     (left, right): (f64, f64),
     tone: &str,
@@ -26,7 +25,8 @@ pub(crate) fn range_shape(
     Shape::group(format!("range {tone}"), vec![title, rectangle("", Some((left, right)), scale), text])
 }
 
-/// The frame around the range of the present value, if that is in view.
+/// Outlines the segment of the outcome bar that contains the parameter's current value. `extent` is its left and
+/// right x, or `None` if it is off screen.
 pub(crate) fn frame_shape(extent: Option<(f64, f64)>, scale: f64) -> Shape {
     rectangle("strip-here", extent, scale)
 }

@@ -1,4 +1,4 @@
-//! Names parameters and their values.
+//! Formats parameter names and values for the outcome bar.
 
 use crate::host::Host;
 use crate::words::{self, number, say};
@@ -11,7 +11,7 @@ use quorate::view::names;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The name of a parameter, as it stands before a value.
+/// Returns a parameter's name, phrased so that a value can follow it.
 pub(crate) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
     let fault = parameter.fault().and_then(|place| scenario.fault_spec(place));
     let what =
@@ -33,7 +33,7 @@ pub(crate) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang:
     }
 }
 
-/// Some values of a parameter in words.
+/// Formats a range of a parameter's values.
 pub(super) fn values(
     host: &Host,
     parameter: Parameter,
@@ -61,7 +61,8 @@ pub(super) fn values(
     }
 }
 
-/// Points to the nearest value on the strip that has another kind of outcome; `None` until the strip is known.
+/// Returns a sentence that suggests the nearest values with a different kind of outcome, or `None` until the
+/// outcome bar is computed.
 pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
     let (parameter, ranges) = host.handled().ranges.borrow().clone()?;
     let scenario = host.read(|session| Rc::clone(session.focused().scenario()));

@@ -1,4 +1,4 @@
-//! Draws the votes of one group of nodes as a bar. Horizontal lengths are per cent of its width.
+//! Draws the votes of one group of nodes as a bar. Horizontal lengths are percentages of the bar's width.
 
 use crate::canvas::shapes::element;
 use crate::controls::handle::Handle;
@@ -10,30 +10,32 @@ use quorate::scenario::Parameter;
 use quorate::view::Count;
 use yew::prelude::*;
 
-/// The most parts. Of more nodes, the small ones share one.
+/// The maximum number of node segments in the votes bar. In larger clusters, the nodes with small weights share one
+/// segment.
 const PARTS_MAX: usize = 15;
-/// The width of the part of a node without votes, in per cent; less if there are many.
+/// The segment width of a node with no votes. It shrinks if there are many such nodes.
 const IDLE: f64 = 9.0;
-/// The heights of the line of a mark's label and of the bar, in em.
+/// The heights of a threshold's label row and of the bar.
 const HEIGHTS: (f64, f64) = (1.7, 2.4);
-/// The least and the most pixels by which a part is dragged for one vote.
+/// The minimum and maximum drag distance that changes a weight by one vote.
 const PER_VOTE: (f64, f64) = (3.0, 36.0);
 
 pub(super) struct Bar<'a> {
     pub(super) host: &'a Host,
     pub(super) lang: Lang,
     pub(super) rule: &'a Rule,
-    /// The nodes that have a part.
+    /// The nodes that the bar shows.
     pub(super) nodes: NodeSet,
     pub(super) phases: &'static [PhaseWord],
     pub(super) count: &'a Count,
-    /// The width in px.
+    /// The width of the votes bar, in px.
     pub(super) width: f64,
-    /// Whether each phase has a mark of its own.
+    /// Whether each phase has its own threshold marker.
     pub(super) is_split: bool,
-    /// Whether its rule is that of all nodes. The thresholds of a group follow from those, and cannot be set.
+    /// Whether the bar shows the whole cluster rather than one group of nodes. A group's quorum thresholds are
+    /// derived from the cluster's and cannot be edited.
     pub(super) is_whole: bool,
-    /// The node whose weight has the focus.
+    /// The node whose weight the user is currently adjusting.
     pub(super) handled: Option<NodeId>,
 }
 
@@ -60,7 +62,7 @@ impl Bar<'_> {
         let vote = (100.0 - stub) / f64::from(most);
         let marks = if self.is_split { rule.phases() } else { rule.phases().min(1) };
         let top = HEIGHTS.0 * marks as f64;
-        // The sides of a partition stand together, and nodes without votes come last.
+        // Keep each side of a partition together, and put nodes without votes last.
         let (mut x, mut starts, mut walls) = (0.0, vec![0.0; rule.nodes()], Vec::new());
         let sides = self.count.sides.iter().copied().chain([self.nodes]);
         let mut left = own.minus(idle);
@@ -127,7 +129,7 @@ impl Bar<'_> {
         }
     }
 
-    /// The box of some nodes. Each quorum that has any of them fills a stripe of it.
+    /// Renders the segment for a set of nodes, with a coloured stripe for each quorum that includes any of them.
     fn part(&self, nodes: NodeSet, (x, wide): (f64, f64), top: f64, labels: [String; 2]) -> Html {
         let share = |members: NodeSet| {
             f64::from(self.rule.weight(members.and(nodes)).0) / f64::from(self.rule.weight(nodes).0.max(1))
@@ -159,7 +161,7 @@ impl Bar<'_> {
         element(Shape::group(class, shapes))
     }
 
-    /// The mark of a phase, or of all phases.
+    /// Renders the threshold marker of one phase, or the shared marker of all phases.
     fn mark(&self, phase: usize, vote: f64, top: f64) -> Html {
         let (needed, word) = (self.rule.threshold(phase).0, &self.phases[phase]);
         let (x, y) = (vote * f64::from(needed), HEIGHTS.0 * phase as f64);
@@ -170,7 +172,7 @@ impl Bar<'_> {
             false => (words::QUORUM.get(self.lang).to_owned(), words::QUORUM),
         };
         let label = format!("{}{}{text}", short.get(self.lang), self.lang.marks().colon);
-        // The label avoids the line of the mark above it, if it has room on the other side.
+        // Put the label on the side away from the previous marker's line if there is room.
         let is_left = match phase.checked_sub(1).map(|above| self.rule.threshold(above).0) {
             Some(above) if above < needed => x > 68.0,
             Some(above) if above > needed => x > 32.0,
@@ -207,7 +209,7 @@ fn line(class: &'static str, x: f64, (top, bottom): (f64, f64)) -> Html {
     element(line.with("y1", em(top)).with("y2", em(bottom)))
 }
 
-/// The pattern of a node that is down.
+/// Returns the fill pattern for a node that is down.
 fn hatch() -> Shape {
     let pattern =
         Shape { inside: vec![Shape::path("hatch-line", "M0 0V7".into())], ..Shape::new("pattern", "") };

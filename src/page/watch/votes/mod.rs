@@ -1,5 +1,5 @@
-//! The votes: a bar with a part for each node and a mark for the quorum, which is also their control,
-//! and below it what is true of every run.
+//! The votes panel: a draggable bar with a segment for each node and a marker for the quorum threshold, and below
+//! it the guarantees that hold in every run.
 
 mod bar;
 mod outlook;
@@ -17,14 +17,14 @@ use quorate::view::Count;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Whether the votes are shown. They always are in a goal about them.
+/// Returns whether the votes panel is shown. A goal about votes shows it even if other controls are hidden.
 pub(super) fn are_shown(host: &Host, session: &Session) -> bool {
     let may = session.may_edit("weights") || session.may_edit("thresholds");
     let is_wanted = super::has_controls(host) && (may || !host.is_embedded());
     !has_table(session) && !session.plays_recording() && (is_wanted || session.goal().is_some() && may)
 }
 
-/// The heading of the votes, or of what stands in their place.
+/// Returns the heading of the votes panel, which depends on the controls that it contains.
 pub(super) fn title(session: &Session) -> Text {
     let (scenario, layout) = (session.focused().scenario(), session.focused().layout());
     match (scenario.quorums.is_none(), scenario.thresholds.is_empty()) {
@@ -46,7 +46,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
         let view = session.headlined().map(|changed| changed.view).or(host.view()).unwrap_or_default();
         let mut count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
         if let Some((voters, hue)) = host.state::<crate::stage::ChosenRound>().0.get() {
-            // Crashes and partitions are those of the present, and not of the round.
+            // Hide crashes and partitions, because they refer to the playhead rather than to the selected round.
             count = Count::default();
             count.quorums.push((lab.run().rule().identities(voters), hue));
         }
@@ -57,7 +57,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {
         (scenario.rules(), outlook::of(host, &scenario, lang))
     });
-    // Marks that were apart stay so, also where they pass each other.
+    // Once the threshold markers are separate, they stay separate even if their values become equal.
     let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
     let differ = scenario.votes().thresholds().windows(2).any(|pair| pair[0] != pair[1]);
     is_split.set(is_split.get() || differ);
@@ -67,7 +67,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
         true => scenario.weights != origin.weights,
         false => host.read(Session::is_edited),
     };
-    // Until the reader has tried anything, the place of the button has an invitation.
+    // Show a hint instead of the button until the user has tried a control.
     let is_untried = host.is_told() && host.handled().parameter.get().is_none() && !is_edited;
     let is_asked = host.read(|session| session.goal().is_some());
     let may_split =
@@ -75,14 +75,14 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let split = (may_split && !is_split.get()).then(|| {
         let (host, is_split) = (host.clone(), Rc::clone(&is_split));
         let onclick = move |_| {
-            // This button goes.
+            // Move the focus, because this button is about to disappear.
             crate::platform::dom::focus(".votes-mark");
             is_split.set(true);
             host.refresh();
         };
         html! { <button class="text-button" type="button" {onclick}>{ words::SPLIT_MARKS.get(lang) }</button> }
     });
-    // A node that is a client or a proposer has no part. One whose votes were taken away keeps its own.
+    // Clients and proposers have no segment, but a node whose weight was reduced to zero keeps its segment.
     let had = |node: &NodeId| origin.weights.get(node.index()).is_some_and(|weight| *weight > 0);
     let idle: NodeSet =
         scenario.nodes().filter(had).filter(|node| scenario.weights[node.index()] == 0).collect();
@@ -116,7 +116,7 @@ pub(crate) fn Votes(props: &PanelProps) -> Html {
     let deciding = host.deciding(props);
     // The element stays even if it has no control, because the layout of the page depends on it.
     let hidden = !has_bar && scenario.quorums.is_none() && scenario.deciding_settings().next().is_none();
-    // A sentence that came and went with the weights would move the buttons.
+    // Show the summary regardless of the weights, because the buttons would move if it appeared and disappeared.
     let has_outlook =
         deciding.is_none() || known.1.has_verdict() || has_bar && !scenario.thresholds.is_empty();
     html! {

@@ -1,4 +1,5 @@
-//! Says what the votes mean for every run: whether quorums meet, and which crashes leave one.
+//! Summarises what the votes guarantee in every run: whether quorums overlap, and how many crashes the cluster
+//! tolerates.
 
 use crate::host::Host;
 use crate::platform::dom;
@@ -13,9 +14,9 @@ pub(super) struct Outlook {
     text: String,
     /// The CSS class: `good`, `warn`, `bad`, or none.
     class: &'static str,
-    /// Whether a search could show a run that breaks.
+    /// Whether the quorums are unsafe, so that a counterexample search could find a safety violation.
     can_break: bool,
-    /// The name of the button that sets the usual thresholds, if they differ.
+    /// The label of the button that restores the default thresholds, or `None` if they are already in use.
     usual: Option<Text>,
 }
 
@@ -68,7 +69,7 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
     });
     let change = scenario.changes.iter().map(|change| change.at).min();
     let change = change.map(|at| say(words::VOTES_CHANGE, lang, &[("at", &words::moment(at))]));
-    // Two quorums of one phase often need not meet.
+    // Two quorums of the same phase often do not need to overlap.
     let is_majority = |rule: &Rule| rule.thresholds().into_iter().all(|votes| 2 * votes > rule.total().0);
     let meet = plain(match (scenario.quorums.is_none() && rules.iter().all(is_majority), rules.len()) {
         (false, _) => words::NEEDED_MEET,
@@ -90,19 +91,19 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
 }
 
 impl Outlook {
-    /// Whether it says that the votes are safe, or that they are not.
+    /// Returns whether the text rates the quorum configuration as good, risky or bad, rather than being a neutral note.
     pub(super) const fn has_verdict(&self) -> bool {
         !self.class.is_empty()
     }
 
-    /// The button that sets the usual thresholds, if they differ and there is trouble.
+    /// Renders the button that restores the default thresholds, if custom thresholds are in use and the verdict is bad.
     pub(super) fn mend(&self, host: &Host, lang: Lang) -> Option<Html> {
         let text = self
             .usual
             .filter(|_| self.class == "bad" && host.read(|session| session.may_edit("thresholds")))?;
         let host = host.clone();
         let onclick = move |_| {
-            // This button goes, and not every mark can be moved.
+            // This button is about to disappear. Focus a segment first, in case no threshold marker is focusable.
             dom::focus(".votes-part");
             dom::focus(".votes-mark");
             host.perform(Intent::Unpin);
@@ -111,7 +112,7 @@ impl Outlook {
     }
 
     pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {
-        // The failure is another scenario, which a goal or an embed may not allow.
+        // Showing a failure opens another scenario, which a goal or an embed may forbid.
         let show = (self.can_break && host.read(Session::may_rename)).then(|| {
             let host = host.clone();
             html! { <button class="btn primary" type="button" onclick={move |_| host.show_failure()}>{ words::SHOW_BREAK.get(lang) }</button> }

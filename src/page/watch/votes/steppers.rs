@@ -1,5 +1,5 @@
-//! The buttons for the votes of each node. They have equal slots in node order, so that they stay under the pointer
-//! while the parts of the bar change. The keyboard has the parts instead.
+//! The plus and minus buttons for each node's weight. They are evenly spaced in node order so that they stay under
+//! the pointer as the bar's segments change. Keyboard users adjust the segments directly.
 
 use super::bar::Bar;
 use crate::controls::stepper::steps;
@@ -8,12 +8,13 @@ use quorate::quorum::WEIGHT_MAX;
 use quorate::scenario::Parameter;
 use yew::prelude::*;
 
-/// The width of a node's buttons, in px.
+/// The width of the pair of minus and plus buttons that change one node's weight.
 const WIDTH: f64 = 52.0;
 
 impl Bar<'_> {
-    /// The buttons of all nodes, or of one if there is no room for all. They are named unless each pair is below its own part.
-    /// `extent` gives the start and the width of a node's part, in per cent of the bar.
+    /// Renders the buttons for all nodes, or for one node if there is too little room. Node names are shown unless
+    /// every pair of buttons is below its segment. `extent` returns a segment's start and width as percentages of
+    /// the bar.
     pub(super) fn steppers(&self, extent: impl Fn(NodeId) -> (f64, f64)) -> Html {
         let count = self.nodes.len() as f64;
         let has_room = count * WIDTH <= self.width;
@@ -29,7 +30,7 @@ impl Bar<'_> {
                 (host.weight_names(node, self.lang), has_names.then(|| host.name(node)));
             let on_step = Callback::from(move |to: u32| {
                 host.handle(Parameter::Weight(node), false);
-                // An earlier press may not be shown yet.
+                // Read the current value, because an earlier click may not have been rendered yet.
                 let now = host.value(Parameter::Weight(node)).unwrap_or(0);
                 host.set(Parameter::Weight(node), (now + u64::from(to)).saturating_sub(weight.into()), None);
             });

@@ -1,24 +1,23 @@
-//! The numbers of all nodes converge.
+//! Checks that the values of all nodes converge.
 
 use crate::check::{Eventually, Sometimes, Wait};
 use crate::model::{Arg, Inspection, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
-/// All nodes' [numbers](crate::model::Inspection::level) come within a distance of each other, and stay
-/// there. They also come within this distance of the mean, unless a [lost
-/// message](crate::model::Mass::missed) or a lost disk may have changed it.
+/// Checks that all nodes' [values](crate::model::Inspection::level) converge to within a tolerance of each other
+/// and stay there. They must also converge to the mean, unless a [lost message](crate::model::Mass::missed) or a
+/// lost disk may have changed it.
 #[derive(Clone, Debug)]
 pub struct Close {
-    /// The distance, in billionths.
+    /// The largest difference that counts as converged, in billionths.
     within: i64,
-    /// The mean of the first numbers, in billionths.
+    /// The mean of the initial values, in billionths.
     mean: i64,
     levels: Vec<Option<i64>>,
     /// The round that each node has reached.
     epochs: Vec<u32>,
-    /// Whether the mean may have changed.
     moved: bool,
-    /// The time since when the numbers are too far apart; `None` if they are close.
+    /// The time since which the values have been too far apart, or `None` if they have converged.
     apart: Option<Time>,
 }
 
@@ -38,13 +37,14 @@ static MISSED: PropertyWord = PropertyWord {
 };
 
 impl Close {
-    /// No node has a number yet. The arguments are in billionths.
+    /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
     pub const fn new(within: i64, mean: i64) -> Self {
         Self { within, mean, levels: Vec::new(), epochs: Vec::new(), moved: false, apart: None }
     }
 
-    /// The node whose number is farthest from the mean, if that is too far and the mean is unchanged.
+    /// Returns the value farthest from the initial mean, and the node that holds it. Returns `None` if it is within
+    /// the tolerance, or if a lost message or disk may have changed the mean.
     fn astray(&self) -> Option<(i64, NodeId)> {
         let each = self.levels.iter().enumerate();
         let all = each.filter_map(|(node, level)| Some(((*level)?, NodeId::at(node))));
@@ -52,7 +52,7 @@ impl Close {
         (!self.moved && (level - self.mean).abs() > self.within).then_some((level, node))
     }
 
-    /// The smallest and the greatest number, each with its node.
+    /// Returns the smallest and the largest value, each with its node.
     fn ends(&self) -> Option<((i64, NodeId), (i64, NodeId))> {
         let each =
             || self.levels.iter().enumerate().filter_map(|(node, level)| Some(((*level)?, NodeId::at(node))));
@@ -78,7 +78,7 @@ impl Eventually for Close {
             return false;
         }
         (self.levels[place], self.moved) = (now.level, moved);
-        // A node that is down for good keeps its number.
+        // A node that is permanently down keeps its value.
         let apart = self.ends().is_some_and(|(least, most)| most.0 - least.0 > self.within)
             || self.astray().is_some();
         let was = self.apart.is_some();
@@ -121,9 +121,9 @@ impl Eventually for Close {
 }
 
 impl Close {
-    /// A witness that the numbers are close to each other, but not to the mean.
+    /// Returns evidence of a violation if the nodes' values have converged to something other than the initial mean.
     fn lacks_mean(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        // If a node is out of reach, the mass sent to it is missing at the others.
+        // The mass sent to an unreachable node is missing from the other nodes.
         let everybody = NodeSet::full(nodes.count());
         let together = everybody.iter().all(|node| nodes.in_touch(node) == everybody);
         let Some((level, node)) = self.astray().filter(|_| together) else {
@@ -140,7 +140,7 @@ impl Close {
     }
 }
 
-/// A point: a node has gone without a message that may have changed the sum.
+/// Detects that a node has missed a message, which may have changed the mean.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MeanAtRisk;
 

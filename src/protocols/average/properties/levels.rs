@@ -1,14 +1,14 @@
-//! Nodes that hold numbers, for the tests of properties.
+//! A mock cluster for testing the averaging properties.
 
 use crate::model::{Ballot, Command, Inspection, Mass, NodeId, NodeSet, Time};
 use crate::quorum::Rule;
 use crate::sim::{Nodes, Step};
 
-/// A cluster whose nodes hold numbers that are set by hand.
+/// A mock cluster whose node values are set by the test.
 pub(super) struct Levels {
     rule: Rule,
     pub(super) epochs: Vec<u32>,
-    /// In billionths.
+    /// The value of each node, in billionths.
     pub(super) levels: Vec<i64>,
     pub(super) masses: Vec<Mass>,
     pub(super) up: NodeSet,

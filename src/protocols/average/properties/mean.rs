@@ -1,4 +1,4 @@
-//! The mean of all numbers is preserved: each node's gain is a loss of others.
+//! Checks that the mean of all values is preserved, because whatever one node gains, other nodes lose.
 
 use crate::check::{Property, Sometimes};
 use crate::model::{Arg, Inspection, Mass, NodeSet, PropertyWord, Witness};
@@ -10,24 +10,26 @@ use crate::sim::{Nodes, Step};
 /// A node's round is its [epoch](crate::model::Inspection::epoch).
 #[derive(Clone, Debug, Hash, Default)]
 pub struct MeanPreserved {
-    /// For each node, its round and its mass after its last step.
+    /// For each node, its latest round number and its contribution to the cluster-wide sum and weight that
+    /// averaging conserves.
     now: Vec<Option<(u32, Mass)>>,
-    /// The totals when all nodes were last in the same round.
+    /// The cluster-wide sum and weight at the last time when all nodes were in the same round.
     before: Option<Whole>,
 }
 
-/// The total mass of all nodes in one round.
+/// The sums and weights of all nodes, added up in one averaging round.
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq)]
 struct Whole {
     round: u32,
     sum: i64,
     weight: i64,
-    /// The number of messages that had been lost by then.
+    /// The total number of messages that the nodes had missed up to this round.
     missed: u64,
 }
 
 impl Whole {
-    /// The totals of all nodes; `None` unless all are in this round.
+    /// Adds up the sums and weights in `nodes`, which has each node's round number and contribution. Returns `None`
+    /// unless all nodes are in `round`.
     fn of(nodes: &[Option<(u32, Mass)>], round: u32) -> Option<Self> {
         let mut whole = Self { round, sum: 0, weight: 0, missed: 0 };
         for node in nodes {
@@ -56,7 +58,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl MeanPreserved {
-    /// No round has been seen yet.
+    /// Creates the check, with no rounds observed.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -105,12 +107,12 @@ impl Property for MeanPreserved {
     }
 }
 
-/// A point: the mean of all numbers differs from the first one.
+/// Detects that the mean of all values differs from the initial mean.
 #[derive(Clone, Debug)]
 pub struct MeanMoved {
-    /// The first mean, in billionths.
+    /// The initial mean, in billionths.
     mean: i64,
-    /// The smallest difference that does not count, in billionths.
+    /// The largest difference that is ignored, in billionths.
     within: i64,
     now: Vec<Option<(u32, Mass)>>,
 }
@@ -124,7 +126,7 @@ static MOVED: PropertyWord = PropertyWord {
 };
 
 impl MeanMoved {
-    /// No node has a number yet. The arguments are in billionths.
+    /// Creates the check from the tolerance and the initial mean, both in billionths.
     #[must_use]
     pub const fn new(within: i64, mean: i64) -> Self {
         Self { mean, within, now: Vec::new() }

@@ -1,4 +1,4 @@
-//! The properties that only this protocol has. [`crate::check`] has those that it shares with others.
+//! The properties specific to this protocol. Shared properties are in [`crate::check`].
 
 mod close;
 #[cfg(test)]

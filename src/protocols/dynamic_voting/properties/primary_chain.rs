@@ -1,12 +1,12 @@
-//! One primary component at a time.
+//! Checks that there is at most one primary component at a time.
 
 use crate::check::Property;
 use crate::model::{Arg, Ballot, Inspection, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// In the order of their epochs, each primary component shares a member with the one before. That member has
-/// left the earlier one, which needs all its members to answer a client.
+/// Checks that each primary component shares a member with its predecessor in epoch order. The predecessor needs
+/// all its members to serve clients, so it stops once that member has moved on.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct PrimaryChain {
     /// The members of every component that was formed.

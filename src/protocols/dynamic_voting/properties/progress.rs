@@ -1,5 +1,5 @@
-//! The liveness properties. They explain a standstill by the last primary component, as no fixed threshold
-//! applies.
+//! The liveness properties. They explain a stall in terms of the last primary component, because there is no fixed
+//! quorum threshold.
 
 use super::super::component::{Component, Count, Electorate};
 use super::super::{Office, SPEC};
@@ -7,14 +7,14 @@ use crate::check::{Answers, Eventually, Ground, Wait};
 use crate::model::{Arg, Ballot, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Heard, Nodes, Step};
 
-/// Once conditions are calm, there is a primary component whose leader is in touch with all members.
+/// Checks that, once faults stop, a primary component forms whose leader can reach all its members.
 #[derive(Clone, Debug)]
 pub struct PrimaryForms {
     electorate: Electorate,
     wait: Wait,
 }
 
-/// [`Answers`], with the reasons of dynamic voting.
+/// Wraps [`Answers`] to explain missing replies in terms of dynamic voting.
 #[derive(Clone, Debug)]
 pub struct PrimaryAnswers {
     electorate: Electorate,
@@ -92,7 +92,7 @@ impl Eventually for PrimaryAnswers {
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
         let mut witness = self.answers.lacks(nodes)?;
-        // Only the request is of use, not the reason that was found for it.
+        // Keep the description of the request, but discard the generic reason.
         witness.args.retain(|(name, _)| ["what", "client", "seq", "node", "at", "open"].contains(name));
         let mut witness = witness.about_clients();
         let Some(primary) = nodes.up().iter().find_map(|node| led_by(nodes, node)) else {
@@ -117,15 +117,14 @@ impl Eventually for PrimaryAnswers {
     }
 }
 
-/// The members of the primary component that a node leads, if it is in touch with all of them.
+/// Returns the members of the primary component that a node leads, if it can reach all of them.
 fn led_by(nodes: &dyn Nodes, node: NodeId) -> Option<NodeSet> {
     let now = nodes.inspect(node);
     let in_touch = nodes.rule().identities(nodes.in_touch(node));
     (now.leads && now.component.minus(in_touch).is_empty()).then_some(now.component)
 }
 
-/// The latest primary component that one of some nodes has formed, without the members that they know to have
-/// left.
+/// Returns the latest primary component formed by any node in `among`, without the members that are known to have left.
 fn last_primary(nodes: &dyn Nodes, among: NodeSet) -> Component {
     let known = || among.iter().map(|node| nodes.inspect(node));
     let epoch = known().map(|now| now.epoch).max().unwrap_or(0);
@@ -136,7 +135,7 @@ fn last_primary(nodes: &dyn Nodes, among: NodeSet) -> Component {
     Component { epoch: Ballot::from_bits(epoch), members: all, left: all.minus(staying) }
 }
 
-/// Completes a witness that says `what` is stuck with the reason that there is no primary component.
+/// Extends `witness`, the report of a liveness failure, with the reason why no primary component can form.
 fn explained(mut witness: Witness, electorate: &Electorate, nodes: &dyn Nodes) -> Witness {
     let electorate = electorate.under(nodes.rule());
     // An arbiter leads no component, so it does not link the nodes with data around it.

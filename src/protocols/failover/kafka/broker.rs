@@ -1,4 +1,5 @@
-//! A broker: it does what the controller says, and as the leader moves the high watermark and proposes the ISR.
+//! A Kafka broker. It takes its role from the controller's metadata and, as leader, advances the high watermark and
+//! proposes ISR changes.
 
 use super::spec::{Acks, AlterIsr, ForceElection, Heartbeat, Message, Set, ShutDown, Timer, Why};
 use super::{Kafka, Partition, Record, Turn};
@@ -11,13 +12,12 @@ use crate::model::{
     Command, Index, Input, LocalTime, NodeId, NodeSet, OutageCause, Outcome, Span, WritePath,
 };
 
-/// A broker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Broker {
     pub replica: Replica<Record>,
-    /// Whether its last life ended with a clean stop.
+    /// Whether the broker's previous incarnation shut down cleanly.
     was_clean: bool,
-    /// The controller's record, as far as it knows it.
+    /// The latest partition metadata received from the controller.
     known: Partition,
     lead: Option<Lead>,
 }
@@ -25,13 +25,13 @@ pub(super) struct Broker {
 /// The state that only the leader has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Lead {
-    /// The end of its log when its epoch began.
+    /// The leader's last log index when its epoch began.
     start: Index,
-    /// The ISR that it has proposed for the next version.
+    /// The ISR that the leader has proposed for the next metadata version.
     proposed: Option<NodeSet>,
-    /// For each broker, the last time at which it had all that the leader had.
+    /// For each broker, the last time at which it was fully caught up with the leader.
     caught_up: Vec<LocalTime>,
-    /// For each broker, an end of the log that it has yet to reach, and since when the leader has had it.
+    /// For each broker, the log index that it must reach next, and the time at which the leader's log ended there.
     targets: Vec<(Index, LocalTime)>,
 }
 
@@ -62,7 +62,7 @@ impl Broker {
 
     pub fn leave(&mut self, turn: &mut Turn<'_>) {
         self.replica.flush(turn);
-        // A life in which it never registered does not hide an unclean stop before it.
+        // An incarnation that never registered must not mask an earlier unclean shutdown.
         let record =
             Record { is_clean: self.was_clean || self.known.version > 0, ..self.replica.disk.record.clone() };
         turn.persist(&mut self.replica.disk, Write::Record(record));
@@ -80,7 +80,7 @@ impl Broker {
         }
     }
 
-    /// Panics if its role contradicts the metadata that it has received.
+    /// Panics if the broker's role contradicts the metadata that it has received.
     pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
         self.replica.invariants(me, config);
         let leader = self.replica.primary().map(|_| me).or(self.replica.upstream());
@@ -178,7 +178,8 @@ impl Broker {
         }
     }
 
-    /// The flaw of Kafka before 0.11.
+    /// Truncates the log to the high watermark, as Kafka did before 0.11, if the `truncates-to-watermark` flaw is
+    /// enabled.
     fn maybe_truncate_to_watermark(&mut self, turn: &mut Turn<'_>) {
         if turn.config.shipping.divergence == Divergence::Overlook {
             self.replica.truncate(turn, self.replica.disk.watermark);
@@ -195,7 +196,8 @@ impl Broker {
         turn.set_timer(Timer::Heartbeat, turn.config.heartbeat().min(Span(turn.config.set.lag.0 / 2)));
     }
 
-    /// Moves the high watermark to what the ISR and the proposed one hold, and acknowledges.
+    /// Advances the high watermark to the last index stored by both the current and the proposed ISR, and
+    /// acknowledges the completed writes.
     fn advance_watermark(&mut self, turn: &mut Turn<'_>) {
         let (Some(lead), Some(primary)) = (&self.lead, self.replica.primary()) else { return };
         let followers = self.known.isr.or(lead.proposed.unwrap_or_default()).minus(NodeSet::only(turn.me));
@@ -210,7 +212,7 @@ impl Broker {
             .answer(turn, Outcome::Done, |_, write| write.concern.copies == 0 || write.index <= watermark);
     }
 
-    /// Notes how far a follower has got, and proposes it for the ISR if it has all that may be committed.
+    /// Records a follower's progress, and proposes adding it to the ISR once it has every entry that may be committed.
     fn maybe_expand(&mut self, turn: &mut Turn<'_>, follower: NodeId) {
         let progress = self.replica.primary().and_then(|primary| primary.progress.get(&follower));
         let (Some(lead), Some(progress)) = (&mut self.lead, progress) else { return };
@@ -231,7 +233,7 @@ impl Broker {
         }
     }
 
-    /// Proposes an ISR without the followers that lag, or repeats the proposal that is open.
+    /// Proposes an ISR without the lagging followers, or resends the pending proposal.
     fn maybe_shrink(&mut self, turn: &mut Turn<'_>) {
         let Some(lead) = &self.lead else { return };
         let lags =

@@ -1,4 +1,4 @@
-//! The controller: it keeps the ISR, fences silent brokers, and elects.
+//! The Kafka controller, which stores the ISR, fences unresponsive brokers and elects leaders.
 
 use super::spec::{AlterIsr, Heartbeat, Message, Metadata, Set, Timer, Why};
 use super::{Partition, Record, Turn};
@@ -7,7 +7,6 @@ use crate::failover::disk::{Disk, Write};
 use crate::failover::shipping::Shared;
 use crate::model::{Ballot, Index, LocalTime, NodeId, NodeSet, Span};
 
-/// The controller.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Controller {
     disk: Disk<Record>,
@@ -31,7 +30,7 @@ impl Partition {
         self.has_leader &= self.epoch.node() != broker;
     }
 
-    /// The brokers of which a clean election takes one.
+    /// Returns the brokers that are eligible in a clean leader election.
     fn clean(&self) -> NodeSet {
         let last = NodeSet::only(self.epoch.node());
         [self.isr, self.eligible].into_iter().find(|set| !set.is_empty()).unwrap_or(last)
@@ -137,7 +136,7 @@ impl Controller {
             return turn.send(broker, Metadata { partition });
         }
         turn.because(Why::Register { broker });
-        // After an unclean stop, a broker may lack what it had.
+        // After an unclean shutdown, a broker may have lost entries.
         if has_restarted && !beat.is_clean {
             partition.eligible.remove(broker);
         }
@@ -151,7 +150,7 @@ impl Controller {
             turn.because(Shared::Late { from });
             return turn.send(from, Metadata { partition });
         }
-        // The version grows even if nothing changes, so that the leader knows that its proposal is over.
+        // Increment the version even if the ISR is unchanged, so that the leader knows that its proposal was processed.
         partition.set_isr(proposal.isr.minus(partition.fenced), turn.config);
         turn.because(Why::RecordIsr { size: partition.isr.len() as u32 });
         self.record(turn, partition);
@@ -166,7 +165,7 @@ impl Controller {
         self.record(turn, partition);
     }
 
-    /// Writes the next version of the partition, and tells all brokers.
+    /// Persists the next version of the partition metadata and sends it to all brokers.
     fn record(&mut self, turn: &mut Turn<'_>, mut partition: Partition) {
         partition.version += 1;
         turn.persist(

@@ -1,4 +1,4 @@
-//! The guarantees and uses of Kafka's replication, and the scenarios that show them.
+//! Kafka's catalogue entry: its guarantees and the scenarios that demonstrate them.
 
 use super::spec::Acks;
 use super::{Kafka, SPEC, Set};

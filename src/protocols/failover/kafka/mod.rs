@@ -39,32 +39,33 @@ use spec::{Flaws, Message, Office, SPEC, Set, Timer};
 
 type Turn<'a> = model::Turn<'a, Kafka>;
 
-/// What a node keeps on disk.
+/// The Kafka-specific durable state of a broker or the controller.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
     /// A number that differs with each of a broker's starts, even if it has lost its disk.
     life: u64,
     /// Whether a broker has stopped cleanly, and not started since.
     is_clean: bool,
-    /// The controller's record.
+    /// The partition metadata, stored only by the controller.
     partition: Partition,
 }
 
-/// The controller's record of the partition.
+/// The controller's metadata for the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Partition {
-    /// It grows with every change.
+    /// The metadata version, which increases with every change.
     version: u32,
-    /// The leader epoch, with the last leader.
+    /// The leader epoch and the ID of the most recent leader.
     epoch: Ballot,
-    /// Whether the last leader still leads.
+    /// Whether the partition currently has a leader, which is then the broker named in `epoch`.
     has_leader: bool,
     isr: NodeSet,
-    /// The replicas that left the ISR when the high watermark had stopped, and so have all that is committed.
+    /// The replicas that left the ISR after the high watermark stopped advancing, and therefore have all committed
+    /// entries.
     eligible: NodeSet,
     /// The brokers whose sessions have ended.
     fenced: NodeSet,
-    /// The life in which each broker has last registered; 0 before the first.
+    /// The incarnation with which each broker last registered, or 0 if it never has.
     lives: Vec<u64>,
 }
 
@@ -91,7 +92,7 @@ impl Partition {
 }
 
 impl Config<Set> {
-    /// The size of the ISR below which the high watermark stops.
+    /// Returns the ISR size below which the high watermark stops advancing.
     fn min_isr(&self) -> usize {
         self.servers.len().min(self.set.min_isr as usize)
     }
@@ -101,7 +102,7 @@ impl Config<Set> {
     }
 }
 
-/// A node.
+/// A Kafka node, which is either a broker or the controller.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Kafka(Node);
 

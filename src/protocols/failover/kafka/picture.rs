@@ -1,4 +1,4 @@
-//! The picture of Kafka: the brokers, and the controller with its record of the partition.
+//! The Kafka diagram: the brokers, and the controller with its partition metadata.
 
 use super::{Kafka, Node, Set};
 use crate::failover::config::Config;

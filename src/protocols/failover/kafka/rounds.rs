@@ -1,4 +1,4 @@
-//! The rounds of Kafka, and the words for them in a sequence diagram.
+//! Kafka's annotations in sequence diagrams.
 
 use crate::model::rounds::RoundTable;
 

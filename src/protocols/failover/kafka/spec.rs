@@ -1,4 +1,4 @@
-//! The words of Kafka: its roles, settings, flaws, messages, timers and rules.
+//! Declares Kafka's roles, settings, flaws, messages, timers and rules.
 
 use super::Partition;
 use crate::failover::config::REDIRECT;

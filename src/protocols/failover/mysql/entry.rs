@@ -1,4 +1,4 @@
-//! The guarantees and uses of MySQL's replication, and the scenarios that show them.
+//! MySQL's catalogue entry: its guarantees and the scenarios that demonstrate them.
 
 use super::{MySql, SPEC, Set};
 use crate::catalogue::{About, Details, Listed, Problem, Sandbox, scenarios};

@@ -35,20 +35,21 @@ type Turn<'a> = model::Turn<'a, MySql>;
 /// The time between an idle replica's attempts to reach its source.
 const RETRY: Span = Span::ms(1_000);
 
-/// What a server keeps besides its log.
+/// The durable state that a MySQL server stores in addition to its log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Whether it was promoted, and so has no semi-synchronous replication.
+    /// Whether the server was promoted, in which case it does not use semi-synchronous replication.
     is_promoted: bool,
 }
 
-/// A server.
+/// A MySQL server, which is either a source or a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MySql {
     replica: Replica<Record>,
-    /// Whether a wait has timed out, and the replicas have not caught up since.
+    /// Whether the source has switched to asynchronous replication after timing out on its replicas. It switches
+    /// back when they catch up.
     has_fallen_back: bool,
-    /// Whether it was told to follow, and has not found the source yet.
+    /// Whether an operator has told the server to follow a source that it has not found yet.
     seeks_source: bool,
 }
 
@@ -138,7 +139,7 @@ impl Protocol for MySql {
 }
 
 impl MySql {
-    /// Whether a transaction waits for replicas now.
+    /// Returns whether commits currently wait for replicas.
     const fn waits(&self, set: &Set) -> bool {
         set.enabled && !self.replica.disk.record.is_promoted && !self.has_fallen_back
     }
@@ -192,7 +193,8 @@ impl MySql {
         turn.send(from, Leads { epoch: self.replica.epoch() });
     }
 
-    /// Of several sources that answer, the latest is followed in the end.
+    /// Handles a source's reply to `WhoLeads`. If several sources reply, the server ends up following the one with
+    /// the latest epoch.
     fn on_leads(&mut self, turn: &mut Turn<'_>, from: NodeId, leads: &Leads) {
         let own = self.replica.epoch();
         let is_wanted = if self.seeks_source {

@@ -1,4 +1,4 @@
-//! The picture of MySQL: each source says whether it waits for replicas.
+//! The MySQL diagram, in which each source shows whether it waits for replicas.
 
 use super::{MySql, Set};
 use crate::failover::config::Config;

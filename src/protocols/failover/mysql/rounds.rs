@@ -1,4 +1,4 @@
-//! The rounds of MySQL, and the words for them in a sequence diagram.
+//! MySQL's annotations in sequence diagrams.
 
 use crate::model::rounds::RoundTable;
 

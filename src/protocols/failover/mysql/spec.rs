@@ -1,4 +1,4 @@
-//! The words of MySQL: its roles, settings, messages, timers and rules.
+//! Declares MySQL's roles, settings, messages, timers and rules.
 
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;

@@ -1,4 +1,4 @@
-//! A member: its database, and the agent that keeps the lease, follows the leader, or demotes it.
+//! A Patroni member: a database, and the agent that renews the lease, follows the leader or demotes the database.
 
 use super::race::Race;
 use super::spec::{
@@ -13,19 +13,21 @@ use crate::failover::replica::Replica;
 use crate::failover::shipping::{self, Shared};
 use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, Span};
 
-/// A database with its agent.
+/// A PostgreSQL database and its Patroni agent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Member {
     pub replica: Replica<Keys>,
     pub synchronous: Synchronous,
     pub race: Option<Race>,
-    /// The time at which it sent the last request that has renewed its lease.
+    /// When the member sent its last successful lease renewal.
     renewed: LocalTime,
-    /// The start of a failsafe check, and the members that have not answered it.
+    /// When a primary that cannot renew its lease asked all members to keep following it (failsafe mode), and the
+    /// members that have not replied.
     check: Option<(LocalTime, NodeSet)>,
-    /// The time until which it takes a primary without a lease for the leader.
+    /// The time until which the member accepts a primary without a lease as the leader.
     failsafe_until: LocalTime,
-    /// The revision at which it has requested the lease in this round of its loop.
+    /// The etcd revision at which this member requested the leader lease in the current iteration of Patroni's main
+    /// loop, if it did.
     requested: Option<u32>,
 }
 
@@ -55,7 +57,7 @@ impl Member {
         self.replica.answer(turn, Outcome::Done, |primary, write| !waits || primary.is_held(write, among));
     }
 
-    /// Panics if its state contradicts the keys that it has read.
+    /// Panics if the member's state contradicts the keys that it has read from the store.
     pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
         self.replica.invariants(me, config);
         self.keys().invariants(config);
@@ -74,7 +76,7 @@ impl Member {
         self.replica.disk.record
     }
 
-    /// The length of its log in bytes.
+    /// Returns the length of the member's log in bytes.
     pub fn position(&self, config: &Config<Set>) -> u64 {
         if config.sets().all(|set| set.bytes == config.set.bytes) {
             return u64::from(self.replica.last().0) * u64::from(config.set.bytes);
@@ -83,7 +85,7 @@ impl Member {
         entries.map(|entry| u64::from(config.set_for(entry.command.op).bytes)).sum()
     }
 
-    /// Whether a primary without a lease has lately asked it to stay.
+    /// Returns whether a primary without a lease has recently asked this member to keep following it.
     pub fn is_in_failsafe(&self, now: LocalTime) -> bool {
         now < self.failsafe_until
     }
@@ -141,7 +143,7 @@ impl Member {
         }
     }
 
-    /// One round of the agent's loop.
+    /// Runs one iteration of the agent's high-availability loop.
     fn cycle(&mut self, turn: &mut Turn<'_>) {
         turn.because(Why::Cycle {});
         self.requested = None;
@@ -160,8 +162,8 @@ impl Member {
         );
     }
 
-    /// Requests the lease, at most once per revision and round of its loop. The store replies to each request with a
-    /// view, so one request per view would multiply duplicated messages without limit.
+    /// Asks etcd for the leader lease, at most once per revision and iteration of Patroni's main loop. Each reply
+    /// can trigger another request, so without this limit duplicated messages would multiply indefinitely.
     pub fn acquire(&mut self, turn: &mut Turn<'_>) {
         let Keys { epoch, revision, .. } = self.keys();
         if self.requested.replace(revision) == Some(revision) {
@@ -182,7 +184,7 @@ impl Member {
         );
     }
 
-    /// Adopts keys that are no older than its own.
+    /// Replaces the member's cached copy of the cluster state in etcd. `keys` must not be older than the cached copy.
     pub fn adopt(&mut self, turn: &mut Turn<'_>, keys: Keys) {
         if keys.revision > self.keys().revision {
             (self.synchronous.proposed, self.race) = (None, None);
@@ -194,7 +196,7 @@ impl Member {
 
     fn on_view(&mut self, turn: &mut Turn<'_>, view: &View) {
         let (keys, me) = (view.keys, turn.me);
-        // A grant that it has seen before may be from an earlier life, whose proposals are still on their way.
+        // A grant that was seen before may belong to an earlier incarnation, whose proposals are still in flight.
         let is_granted = view.is_granted && keys.revision > self.keys().revision;
         // The first grant begins no new timeline, but a fetch that came before it has gone unanswered.
         let is_first = self.keys().revision <= 1 && keys.revision > 1;
@@ -225,7 +227,8 @@ impl Member {
         }
     }
 
-    /// Lets the primary go on for one more round after a request that it sent then. Returns whether that is still ahead.
+    /// Extends the primary's demotion deadline, counting from a successful request sent at `sent`. Returns whether
+    /// the deadline is still in the future.
     fn extend(&mut self, turn: &mut Turn<'_>, sent: LocalTime) -> bool {
         self.renewed = self.renewed.max(sent).min(turn.now);
         let until = self.renewed + turn.config.set.loop_wait + turn.config.set.retry_timeout;

@@ -1,4 +1,4 @@
-//! The guarantees and uses of PostgreSQL with Patroni, and the scenarios that show them.
+//! The catalogue entry for PostgreSQL with Patroni: its guarantees and the scenarios that demonstrate them.
 
 use super::spec::{Commit, Mode};
 use super::{Patroni, SPEC, Set};
@@ -77,12 +77,12 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
         is_cancelled
             .then_some(text!("if a client cancels a waiting commit, it succeeds without being replicated"))
     };
-    // Where no standby holds the old primary back, only its lease does.
+    // If commits do not wait for a standby, only the lease fences the old primary.
     let unfenced = unsynchronised.and_then(|_| unfenced(plan, &config.set));
     if property == ONE_ACKNOWLEDGES { unfenced } else { unsynchronised }.or_else(|| forced(&SPEC, plan))
 }
 
-/// Why a primary may outlive its lease in this run.
+/// Returns the reason why a primary may outlive its lease in this run, if there is one.
 fn unfenced(plan: &Plan, set: &Set) -> Option<Text> {
     let has = |is_it: fn(&FaultType) -> bool| plan.fault_specs().iter().any(|fault| is_it(&fault.kind));
     let is_timed =

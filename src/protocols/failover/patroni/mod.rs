@@ -41,20 +41,22 @@ use store::Store;
 
 type Turn<'a> = model::Turn<'a, Patroni>;
 
-/// The keys in the store. A member keeps the latest that it has seen.
+/// The cluster state that Patroni keeps in etcd. Each member caches the latest version that it has seen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Keys {
-    /// It grows with every change of the lease, the sync key or the candidate.
+    /// The etcd revision, which increases whenever the leader lease, the list of synchronous standbys or the
+    /// failover candidate changes.
     revision: u32,
-    /// The timeline, with the last member that took the lease.
+    /// The WAL timeline and the ID of the last member that acquired the lease.
     epoch: Ballot,
-    /// Whether that member still has the lease.
+    /// Whether the member named in `epoch` still holds the lease.
     is_leased: bool,
-    /// The standbys in the sync key. Together they hold every acknowledged write, unless there are none.
+    /// The synchronous standbys listed in etcd's sync key. Together they hold every acknowledged write, unless the
+    /// list is empty.
     standbys: NodeSet,
-    /// The position that the leader has last published, in bytes.
+    /// The leader's last published WAL position, in bytes.
     position: u64,
-    /// The members that were there when it last renewed its lease.
+    /// The members that were alive when the leader last renewed its lease.
     members: NodeSet,
     /// The member that an operator wants promoted.
     candidate: Option<NodeId>,
@@ -67,7 +69,8 @@ impl Keys {
         Self { revision: 1, epoch, is_leased: true, members: config.servers, ..Self::default() }
     }
 
-    /// The members that may race for the lease: all, or in the synchronous modes the last leader and those in the sync key.
+    /// Returns the members that may compete for the lease. The synchronous modes allow only the last leader and the
+    /// standbys in the sync key.
     fn rivals(&self, config: &Config<Set>) -> NodeSet {
         let in_sync_key = self.standbys.or(NodeSet::only(self.epoch.node()));
         if config.set.mode == Mode::Off { config.servers } else { in_sync_key }
@@ -95,7 +98,8 @@ impl Keys {
 }
 
 impl Set {
-    /// The settings as Patroni uses them: it shortens the loop, and then the retries, until both fit into the lease.
+    /// Returns the settings as Patroni applies them. It reduces `loop_wait`, and then `retry_timeout`, until they
+    /// fit within `ttl`.
     fn in_force(settings: &Settings) -> Self {
         let set = Self::of(settings);
         let least = set.loop_wait.0.min(set.ttl.0 / 20).min(Span::ms(1_000).0);
@@ -112,7 +116,7 @@ impl Set {
     }
 }
 
-/// A node.
+/// A node of a Patroni cluster, which is either a member or the etcd store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Patroni(Node);
 

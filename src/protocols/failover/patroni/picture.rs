@@ -1,4 +1,4 @@
-//! The picture of Patroni: the members, and the store with its lease and its sync key.
+//! The Patroni diagram: the members, and etcd with its lease and sync key.
 
 use super::spec::Mode;
 use super::{Node, Patroni, Set};

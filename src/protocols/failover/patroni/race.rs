@@ -8,7 +8,7 @@ use crate::failover::shipping::Shared;
 use crate::model::{NodeId, NodeSet, Span};
 use std::collections::BTreeMap;
 
-/// A comparison that is under way.
+/// An ongoing comparison of the members' WAL positions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Race {
     asked: NodeSet,
@@ -16,12 +16,12 @@ pub(super) struct Race {
 }
 
 impl Member {
-    /// Whether it lags the published position by more than `maximum_lag_on_failover`.
+    /// Returns whether the member lags the leader's published position by more than `maximum_lag_on_failover`.
     pub fn is_far_behind(&self, config: &Config<Set>) -> bool {
         self.keys().position.saturating_sub(self.position(config)) > config.set.max_lag.into()
     }
 
-    /// Stops copying, and compares positions if it may be promoted.
+    /// Stops replicating and, if this member may be promoted, starts comparing WAL positions.
     pub fn begin_race(&mut self, turn: &mut Turn<'_>) {
         let (keys, set, me) = (self.keys(), &turn.config.set, turn.me);
         self.replica.detach(turn);
@@ -40,7 +40,8 @@ impl Member {
         }
     }
 
-    /// Asks members for their positions, unless it waits for answers already. The leader asks an operator's candidate.
+    /// Asks members for their WAL positions, unless replies are already pending. The leader uses this to check an
+    /// operator's failover candidate.
     pub fn probe(&mut self, turn: &mut Turn<'_>, asked: NodeSet) {
         if self.race.is_none() && !asked.is_empty() {
             let set = &turn.config.set;
@@ -51,7 +52,8 @@ impl Member {
         }
     }
 
-    /// Reports its position. A standby stops copying first, so that it acknowledges nothing beyond it.
+    /// Reports this member's WAL position. A standby stops replicating first, so that it acknowledges nothing
+    /// beyond that position.
     pub fn on_probe(&mut self, turn: &mut Turn<'_>, from: NodeId, probe: &Probe) {
         let Keys { epoch, revision, .. } = probe.keys;
         if revision < self.keys().revision || self.is_in_failsafe(turn.now) {
@@ -93,7 +95,7 @@ impl Member {
         let priority = |node: NodeId| turn.config.priorities[node.index()];
         answers.retain(|node, _| priority(*node) > 0);
         let is_preferred = |node: NodeId| node != keys.epoch.node() && priority(node) > priority(turn.me);
-        // In the synchronous modes, what only the old primary has was never acknowledged.
+        // In the synchronous modes, entries that only the old primary has were never acknowledged.
         let may_be_ahead = |node: NodeId| mode != Mode::Off && node == keys.epoch.node();
         let is_better = |(node, status): &(&NodeId, &Status)| {
             status.is_primary

@@ -1,4 +1,4 @@
-//! The rounds of Patroni, and the words for them in a sequence diagram.
+//! Patroni's annotations in sequence diagrams.
 
 use crate::model::rounds::RoundTable;
 

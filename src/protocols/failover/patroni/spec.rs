@@ -1,4 +1,4 @@
-//! The words of PostgreSQL and Patroni: their roles, settings, messages, timers and rules.
+//! Declares the roles, settings, messages, timers and rules of PostgreSQL with Patroni.
 
 use super::Keys;
 use crate::failover::config::REDIRECT;

@@ -1,4 +1,4 @@
-//! The store: the lease, the sync key, and who has been heard.
+//! The etcd store, which holds the lease and the sync key and tracks which members are alive.
 
 use super::spec::{Acquire, Message, Renew, Timer, View, Why};
 use super::{Keys, Turn};
@@ -6,7 +6,7 @@ use crate::failover::disk::{Disk, Write};
 use crate::failover::shipping::Shared;
 use crate::model::{Ballot, Index, LocalTime, NodeId, NodeSet};
 
-/// The store.
+/// The single node that represents the etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Store {
     disk: Disk<Keys>,
@@ -105,7 +105,7 @@ impl Store {
         self.change(turn, Keys { is_leased: false, position, ..self.keys() }, turn.config.servers);
     }
 
-    /// Writes the next revision of the keys, and tells those who watch them.
+    /// Persists the next revision of the keys and notifies `watchers`.
     fn change(&mut self, turn: &mut Turn<'_>, keys: Keys, watchers: NodeSet) {
         let keys = Keys { revision: keys.revision + 1, ..keys };
         turn.persist(&mut self.disk, Write::Record(keys));

@@ -1,4 +1,5 @@
-//! The synchronous modes: the standbys that the database waits for, and those that the store names.
+//! Patroni's synchronous modes, which keep the standbys that the database waits for consistent with the sync key in
+//! etcd.
 //!
 //! Invariant: unless the sync key is empty, its standbys together hold every acknowledged write. So the database waits
 //! only for standbys in the key, and the key drops one only when the others have caught up.
@@ -10,19 +11,20 @@ use crate::failover::config::Config;
 use crate::model::{Index, NodeSet};
 use std::cmp::Reverse;
 
-/// The primary's part of synchronous replication.
+/// The primary's state for synchronous replication.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Synchronous {
-    /// `synchronous_standby_names`: any one of them must have a write.
+    /// The standbys in `synchronous_standby_names`, one of which must confirm each write.
     names: NodeSet,
-    /// The end of the log when the names last changed.
+    /// The last log index when `standby_names` last changed.
     since: Index,
-    /// The sync key that it has proposed. Until the revision grows, that may still be written.
+    /// The synchronous standbys that the primary has asked etcd to record. The request may still take effect until
+    /// etcd's revision increases.
     pub proposed: Option<NodeSet>,
 }
 
 impl Synchronous {
-    /// The standbys of which one must have a write, and whether writes wait for that.
+    /// Returns the standbys that can confirm a write, and whether writes must wait for one of them.
     pub fn acknowledgers(&self, config: &Config<Set>) -> (NodeSet, bool) {
         match self.names.is_empty() {
             true => (config.servers, config.set.strict && config.set.mode != Mode::Off),
@@ -32,13 +34,14 @@ impl Synchronous {
 }
 
 impl Member {
-    /// Whether a write that it acknowledges now is held by a standby in the sync key, if that names any.
+    /// Returns whether any write acknowledged now would be on a standby in the sync key. This is trivially true if
+    /// the key is empty.
     pub fn is_sync_key_true(&self) -> bool {
         let (key, names) = (self.keys().standbys, self.synchronous.names);
         self.replica.primary().is_none() || key.is_empty() || !names.is_empty() && names.minus(key).is_empty()
     }
 
-    /// Takes the next step towards waiting for the standbys that are there, and naming them in the store.
+    /// Moves `synchronous_standby_names` and the sync key one step closer to the standbys that are currently streaming.
     pub fn adjust_standbys(&mut self, turn: &mut Turn<'_>) {
         let (set, keys) = (&turn.config.set, self.keys());
         let Synchronous { names, since, proposed } = self.synchronous;

@@ -1,12 +1,12 @@
-//! A replica that follows has its primary's history.
+//! Checks that a follower's log is consistent with its primary's.
 
 use crate::check::Property;
 use crate::failover::entry::LOGS_AGREE;
 use crate::model::{Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Two logs that hold the same write at the same index are equal up to there, and no node keeps writes beside its log.
-/// So logs that have diverged unnoticed are found with the next write that both get.
+/// Checks that two logs with the same write at the same index are identical up to that index, and that no node has
+/// errant entries. A silent divergence is therefore detected at the next write that both logs receive.
 #[derive(Clone, Copy, Debug, Hash, Default)]
 pub(super) struct LogsAgree;
 

@@ -1,4 +1,4 @@
-//! What is checked in every run of these systems, whether or not their settings promise it.
+//! The properties that are checked in every run of a failover system, whether or not its settings guarantee them.
 
 mod logs_agree;
 mod one_acknowledges;
@@ -6,7 +6,7 @@ mod writes_kept;
 
 use crate::check::Property;
 
-/// All the properties.
+/// Creates all the safety properties for a run.
 pub(super) fn all() -> Vec<Box<dyn Property>> {
     vec![
         Box::new(writes_kept::WritesKept::default()),

@@ -1,18 +1,18 @@
-//! One primary acknowledges at a time.
+//! Checks that only one primary acknowledges writes at a time.
 
 use crate::check::Property;
 use crate::failover::entry::ONE_ACKNOWLEDGES;
 use crate::model::{Ballot, Index, Inspection, NodeId, NodeSet, PropertyWord, Term, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Once a primary has acknowledged a write, no primary of an earlier epoch takes a write and acknowledges it. One that
-/// it took before may still be acknowledged, when the news of its copies is late. A promotion no longer counts once it
+/// Checks that once a primary has acknowledged a write, no primary of an earlier epoch accepts and acknowledges a
+/// new write. It may still acknowledge older writes whose confirmations arrive late. A promotion is ignored once it
 /// is undone, that is, when the promoted node replicates from an earlier primary again.
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct OneAcknowledges {
     /// The epochs in which a write was acknowledged, in ascending order, except those that were undone.
     epochs: Vec<Term>,
-    /// Each epoch that was led when a later one first acknowledged, with the end of its log then.
+    /// Each superseded epoch, with its primary's last log index when a later epoch first acknowledged a write.
     ends: Vec<(Term, Index)>,
 }
 
@@ -57,7 +57,7 @@ impl Property for OneAcknowledges {
         step: &Step<'_>,
     ) -> Option<Box<Witness>> {
         if step.booted {
-            // No client waits over a restart, and the log may be shorter than it was.
+            // Pending writes do not survive a restart, and the log may have become shorter.
             self.ends.retain(|(epoch, _)| Ballot::from_bits(epoch.0).node() != step.node);
         }
         for (index, entry) in step.decided {

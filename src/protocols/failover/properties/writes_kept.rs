@@ -5,7 +5,8 @@ use crate::failover::entry::WRITES_KEPT;
 use crate::model::{Arg, Ballot, Entry, Index, Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The latest primary has every write that was acknowledged in its epoch or an earlier one, and some node always has it.
+/// Checks that the latest primary has every write acknowledged in its epoch or earlier, and that each acknowledged
+/// write is always on some node.
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct WritesKept {
     /// The acknowledged writes of each epoch, in the order of the log. A log that has the last has them all.
@@ -26,7 +27,8 @@ fn holders(nodes: &dyn Nodes, write: &(Index, Entry)) -> NodeSet {
     NodeId::all(nodes.count()).filter(|node| holds(nodes, *node, write)).collect()
 }
 
-/// Whether the controllers, which have no logs, all recognise other primaries that are running and have a write.
+/// Returns whether every primary that a running controller recognises is up and has the write. Controllers are
+/// identified by having no log.
 fn is_kept_elsewhere(nodes: &dyn Nodes, write: &(Index, Entry)) -> bool {
     let controllers = nodes.up().iter().map(|node| nodes.inspect(node)).filter(|seen| seen.log.is_none());
     let primaries: NodeSet = controllers.map(|seen| Ballot::from_bits(seen.epoch).node()).collect();

@@ -1,4 +1,4 @@
-//! The guarantees and uses of Redis with Sentinel, and the scenarios that show them.
+//! The catalogue entry for Redis with Sentinel: its guarantees and the scenarios that demonstrate them.
 
 use super::{Redis, SPEC, Set};
 use crate::catalogue::{About, Details, Listed, Problem, Sandbox, Unpromised, scenarios};

@@ -35,20 +35,20 @@ use spec::{Message, Office, SPEC, Set, Timer};
 
 type Turn<'a> = model::Turn<'a, Redis>;
 
-/// What a node keeps on disk besides a log. Only the last field applies to a server.
+/// The Redis-specific durable state. Servers use only `manual_promotion`, and sentinels use the other fields.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// The latest epoch that it has heard of.
+    /// The latest epoch that the sentinel has seen.
     current: u32,
-    /// Its last vote: the epoch, and the sentinel.
+    /// The epoch and candidate of the sentinel's last vote.
     vote: Ballot,
-    /// The primary, with the epoch of its promotion.
+    /// The server that this sentinel considers primary and the epoch of its promotion, packed into a ballot.
     config: Ballot,
     /// The epoch in which an operator last promoted this server.
     manual_promotion: Ballot,
 }
 
-/// A node.
+/// A Redis node, which is either a server or a sentinel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Redis(Node);
 
@@ -59,7 +59,8 @@ enum Node {
 }
 
 impl Set {
-    /// A number of beats.
+    /// Returns the duration of `count` ticks. A tick is one second, or a third of `down-after-milliseconds` if that
+    /// is shorter.
     fn beats(&self, count: u64) -> Span {
         Span(count * Span::ms(1_000).0.min(self.down_after.0 / 3))
     }

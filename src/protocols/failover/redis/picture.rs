@@ -1,4 +1,4 @@
-//! The picture of Redis: the servers, and a card for each sentinel with the primary that it knows.
+//! The Redis diagram: the servers, and a card for each sentinel that shows which primary it monitors.
 
 use super::{Node, Redis, Set};
 use crate::failover::config::Config;

@@ -1,4 +1,4 @@
-//! The rounds of Redis, and the words for them in a sequence diagram.
+//! Redis's annotations in sequence diagrams.
 
 use crate::model::rounds::RoundTable;
 

@@ -9,43 +9,43 @@ use crate::model::{Ballot, Index, LocalTime, NodeId, NodeSet, Span, SpanRange};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The beats for which an answer of a server or a sentinel counts.
+/// The number of ticks for which a reply from a server or sentinel remains valid.
 const FRESH: u64 = 5;
-/// The beats for which a server's wrong role is left alone, so that news of a later failover can arrive.
+/// The number of ticks to wait before reconfiguring a server that has the wrong role, so that news of a later
+/// failover can arrive.
 const PATIENCE: u64 = 8;
-/// The most beats that an election takes.
+/// The number of ticks after which an election is abandoned.
 const ELECTION: u64 = 10;
 
-/// A sentinel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Sentinel {
     disk: Disk<Record>,
     watch: Watch,
-    /// Whether the next tick sends a `Hello`; every other one does.
+    /// Whether the next tick sends a `Hello`, which happens on every second tick.
     greets: bool,
 }
 
-/// What a sentinel knows under one primary.
+/// A sentinel's monitoring state, which is reset when the primary changes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Watch {
-    /// The last time at which the primary answered as one.
+    /// When the primary last replied and reported itself as primary.
     alive: LocalTime,
-    /// The time since which this sentinel takes it for down.
+    /// The time since which this sentinel has considered the primary down.
     down_since: Option<LocalTime>,
-    /// The other sentinels that take it for down, each with the time of its answer.
+    /// The other sentinels that consider the primary down, each with the time of its reply.
     agreeing: BTreeMap<NodeId, LocalTime>,
     servers: BTreeMap<NodeId, Seen>,
-    /// The last time at which it began a failover, or voted for another's.
+    /// When this sentinel last began a failover or voted for another sentinel's.
     attempted: Option<LocalTime>,
     failover: Option<Failover>,
 }
 
-/// The last report of a server.
+/// A Redis server's latest `INFO` reply, as recorded by a sentinel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Seen {
     at: LocalTime,
     info: Info,
-    /// The time since which it has not followed the primary.
+    /// The time since which the server has not been following the current primary.
     astray_since: Option<LocalTime>,
 }
 
@@ -67,17 +67,18 @@ impl Sentinel {
         Self { disk, watch: Watch { alive: turn.now, ..Watch::default() }, greets: true }
     }
 
-    /// The primary, with the epoch of its promotion.
+    /// Returns the server that this sentinel considers primary and the epoch of its promotion, packed into a ballot.
     pub const fn config(&self) -> Ballot {
         self.disk.record.config
     }
 
-    /// Whether it takes the primary for down.
+    /// Returns whether this sentinel considers the primary down.
     pub const fn suspects(&self) -> bool {
         self.watch.down_since.is_some()
     }
 
-    /// Whether a replica may never be promoted, or was cut off for too long before the primary went down.
+    /// Returns whether a replica cannot be promoted, because its priority is 0 or it was disconnected for too long
+    /// before the primary went down.
     pub fn bars(&self, replica: NodeId, config: &Config<Set>, now: LocalTime) -> bool {
         let tolerated =
             10 * config.set.down_after.0 + self.watch.down_since.map_or(0, |since| (now - since).0);
@@ -85,7 +86,7 @@ impl Sentinel {
             || self.watch.servers.get(&replica).is_some_and(|seen| seen.info.down_for.0 > tolerated)
     }
 
-    /// Panics if its epochs or its failover are inconsistent.
+    /// Panics if the sentinel's epochs or failover state are inconsistent.
     pub fn invariants(&self, me: NodeId, config: &Config<Set>) {
         let Record { current, vote, config: primary, .. } = self.disk.record;
         assert!(vote.round().max(primary.round()) <= current, "knows an epoch after its current one");
@@ -221,7 +222,8 @@ impl Sentinel {
         }
     }
 
-    /// Stands for election if a quorum takes the primary for down, and no failover was tried lately.
+    /// Starts an election if a quorum considers the primary down and there was no recent failover attempt. Returns
+    /// whether it started one.
     fn maybe_begin_failover(&mut self, turn: &mut Turn<'_>) -> bool {
         let (set, now, record) = (&turn.config.set, turn.now, self.disk.record);
         let count =
@@ -259,8 +261,8 @@ impl Sentinel {
         }
     }
 
-    /// The replica with the best priority, and then the greatest offset, of those that answer and were not cut off for
-    /// long. Pings count towards an offset.
+    /// Selects the replica to promote from those that are responsive and eligible, by priority and then by
+    /// replication offset. Pings count towards the offset.
     fn best_replica(&self, turn: &Turn<'_>) -> Option<NodeId> {
         let (set, now) = (&turn.config.set, turn.now);
         let priority = |node: &NodeId| turn.config.priorities[node.index()];
@@ -274,7 +276,7 @@ impl Sentinel {
         self.watch.servers.iter().filter(is_good).max_by_key(rank).map(|(node, _)| *node)
     }
 
-    /// Repeats the order of promotion, or gives up a failover that has taken too long.
+    /// Resends the promotion command, or aborts the failover if it has timed out.
     fn time_failover(&mut self, turn: &mut Turn<'_>) {
         let (Some(failover), Some(began)) = (self.watch.failover, self.watch.attempted) else { return };
         let set = &turn.config.set;

@@ -10,7 +10,7 @@ use crate::model::{Command, Index, Input, LocalTime, NodeId, Outcome, Span};
 
 type Server = Replica<Record>;
 
-/// The `save` rule that is modelled: a snapshot every so many beats, if there are so many changes.
+/// The modelled `save` rule, as the number of ticks between snapshots and the minimum number of changes.
 const SAVE: (u64, u32) = (300, 100);
 
 pub(super) fn boot(disk: Disk<Record>, turn: &mut Turn<'_>) -> Server {
@@ -72,7 +72,8 @@ fn on_request(server: &mut Server, turn: &mut Turn<'_>, command: Command) {
     );
 }
 
-/// The number of a primary's good replicas, if it is below `min-replicas-to-write`.
+/// Returns the number of replicas that the primary has heard from recently, or `None` unless it is below
+/// `min-replicas-to-write`.
 pub(super) fn too_few_replicas(server: &Server, set: &Set, now: LocalTime) -> Option<u32> {
     Some(server.primary()?.heard_within(lag_limit(set)?, now).len() as u32)
         .filter(|good| *good < set.min_replicas)

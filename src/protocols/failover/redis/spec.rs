@@ -1,4 +1,4 @@
-//! The words of Redis and Sentinel: their roles, settings, messages, timers and rules.
+//! Declares the roles, settings, messages, timers and rules of Redis with Sentinel.
 
 use crate::failover::config::REDIRECT;
 use crate::failover::shipping::Shared;

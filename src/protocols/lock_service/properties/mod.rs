@@ -1,4 +1,4 @@
-//! Fencing tokens never go back.
+//! Checks that fencing tokens always increase.
 
 use crate::check::Property;
 use crate::model::{Arg, Key, Lease, NodeId, NodeSet, Packed, PropertyWord, Witness};
@@ -9,7 +9,7 @@ mod overtaken;
 
 pub(super) use overtaken::Overtaken;
 
-/// The names of [`TokensRise`].
+/// The ID, name and statement of the [`TokensRise`] property.
 pub static TOKENS_RISE: PropertyWord = PropertyWord {
     id: "tokens-rise",
     name: text!("Tokens always increase"),
@@ -29,7 +29,7 @@ pub struct TokensRise {
 }
 
 impl TokensRise {
-    /// No lock has been held yet.
+    /// Creates the check, with no grants observed.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

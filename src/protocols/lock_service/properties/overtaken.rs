@@ -1,4 +1,4 @@
-//! The point at which fencing begins to matter.
+//! Detects when a lock holder's token becomes stale, which is when fencing matters.
 
 use crate::check::Sometimes;
 use crate::model::{Inspection, NodeId, PropertyWord};
@@ -10,7 +10,8 @@ static OVERTAKEN: PropertyWord = PropertyWord {
     statement: text!("the storage server accepts a token while another client still holds a lower one"),
 };
 
-/// The storage accepts a token while a client still believes that it holds the lock with a lower one.
+/// Detects that the storage server accepts a token while a client with a lower token still believes that it holds
+/// the lock.
 #[derive(Clone, Copy)]
 pub(in crate::lock_service) struct Overtaken;
 

@@ -1,13 +1,13 @@
-//! Writes that were confirmed to clients are not lost.
+//! Checks that acknowledged writes are never lost.
 
 use crate::check::Property;
 use crate::model::{Arg, Command, Entry, Index, Log, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Every later leader has all entries in its log that an earlier leader took for committed, and so may
-/// have confirmed to clients.
+/// Checks that every leader's log contains all entries that an earlier leader considered committed and may
+/// therefore have acknowledged to clients.
 ///
-/// The longest such prefix is kept. Copying it is cheap, as it shares memory with the leader's log.
+/// The check stores the longest such log prefix. Copying it is cheap, because it shares memory with the leader's log.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct AnsweredKept {
     kept: Log,
@@ -19,7 +19,7 @@ static WORD: PropertyWord = PropertyWord {
     statement: text!("every acknowledged write is in the log of every later primary"),
 };
 
-/// Whether a client has asked for an entry; none has for those that a log starts with.
+/// Returns whether an entry came from a client request, unlike the entries of an initial log.
 fn is_request(entry: &Entry) -> bool {
     entry.command != Command::NOOP
 }

@@ -1,15 +1,15 @@
-//! Once conditions are calm, all logs become equal.
+//! Checks that all logs converge once faults stop.
 
 use crate::check::{Eventually, Ground, Wait};
 use crate::model::{Arg, Log, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Once conditions are calm, there is a moment at which exactly one node leads, and the log of every node
-/// that is up is a prefix of its log.
+/// Checks that, once faults stop, there is eventually exactly one leader and every running node's log is a prefix
+/// of the leader's log.
 #[derive(Clone, Debug)]
 pub struct LogsConverge {
     ground: Ground,
-    /// The time of the first calm step.
+    /// The time of the first simulation step after faults stopped.
     since: Option<Time>,
     there: bool,
 }
@@ -24,20 +24,20 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl LogsConverge {
-    /// Conditions are not calm yet.
+    /// Creates the check, which stays inactive until faults stop.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, since: None, there: false }
     }
 }
 
-/// Whether a log is a prefix of another.
+/// Returns whether `log` is a prefix of `whole`.
 fn is_part(log: &Log, whole: &Log) -> bool {
     let last = log.last_index();
     last <= whole.last_index() && whole.chain(last) == log.chain(last)
 }
 
-/// The leader, and another node that also leads or whose log is no prefix of the leader's log.
+/// Returns the leader, and any other node that also leads or whose log is not a prefix of the leader's log.
 fn apart(nodes: &dyn Nodes) -> (Option<NodeId>, Option<NodeId>) {
     let mut leaders = nodes.up().iter().filter(|node| nodes.inspect(*node).leads);
     let Some(leader) = leaders.next() else { return (None, None) };

@@ -4,8 +4,8 @@ use crate::check::Property;
 use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// No two nodes that are up both believe that they lead, even in different epochs. Few protocols promise
-/// this; those that elect by a quorum only ensure that the older leader can decide nothing.
+/// Checks that no two running nodes act as leader at the same time, even in different epochs. Few protocols
+/// guarantee this. Quorum elections only ensure that the older leader cannot commit anything.
 #[derive(Clone, Copy, Debug, Hash, Default)]
 pub struct OnePrimary;
 

@@ -1,21 +1,23 @@
 //! Commit timestamps, versions, and read-only transactions without locks (Corbett et al., §4.1 and §4.2).
 //!
-//! [`Versioned`] runs a [`ReplicatedCommit`] inside itself, and adds nothing unless the setting `versions` is on. It is
-//! a type of its own because the released enums of messages, timers and rules cannot grow.
+//! [`MvccNode`] wraps a [`ReplicatedCommit`] and has no effect unless the `versions` setting is enabled. It is a
+//! separate type because the released message, timer and rule enums cannot be extended.
 //!
 //! - `versions.rs`: timestamps go through the log, as an entry before each record. All replicas derive the same versions
 //!   and the same safe time from them.
-//! - `reads.rs`: a read becomes a read-only transaction over its register and that register's partner, x and y.
+//! - `reads.rs`: a read becomes a read-only transaction over a pair of registers, such as x and y.
 //! - `wait.rs`: commit wait.
 //!
 //! # What keeps its promises
 //!
-//! - *Timestamps grow, also across leaders.* A leader chooses one above all in its log, which has every committed
-//!   entry. The paper uses disjoint leases for this.
+//! - *Timestamps increase, even across leaders.* A leader chooses a timestamp higher than any in its log, which
+//!   contains every committed entry. The paper uses disjoint leases for this.
 //! - *A snapshot never changes.* It is served only below a timestamp that is committed in the log, and only if no
 //!   transaction that was prepared at or before it is in doubt. That depends on no clock, and holds for a deposed leader.
-//! - *A commit is not below its prepare timestamp.* Each yes carries that, and so does an inquiry, which counts as one.
-//! - *Commit wait.* Whichever node reveals a commit waits by its own clock: a later leader, and a follower, too.
+//! - *A commit timestamp is at least the prepare timestamp.* Every yes vote carries the prepare timestamp. So does
+//!   an inquiry, which counts as a yes vote.
+//! - *Commit wait.* Any node that reveals a commit first waits according to its own clock. This includes later
+//!   leaders and followers.
 
 mod reads;
 mod spec;
@@ -39,7 +41,8 @@ use wait::{CommitWait, Output};
 
 type Turn<'a> = model::Turn<'a, Versioned>;
 
-/// A node that can keep versions. The catalogue lists this one.
+/// A two-phase-commit-over-Raft node with optional MVCC. The protocol catalogue runs this wrapper rather than the
+/// plain node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Versioned {
     inner: ReplicatedCommit,
@@ -142,14 +145,15 @@ impl Protocol for Versioned {
 }
 
 impl Versioned {
-    /// Lets the inner node act.
+    /// Runs `act` on the wrapped node and forwards its effects.
     fn run(&mut self, turn: &mut Turn<'_>, act: impl FnOnce(&mut ReplicatedCommit, &mut super::Turn<'_>)) {
         let mut effects = Effects::default();
         act(&mut self.inner, &mut turn.inner(turn.config, &mut effects));
         self.pass_on(turn, effects);
     }
 
-    /// Hands on the inner node's effects. Votes and commits get their timestamps, and what reveals a commit waits.
+    /// Forwards the wrapped node's effects. Adds timestamps to votes and commits, and applies commit wait to
+    /// outputs that reveal a commit.
     fn pass_on(&mut self, turn: &mut Turn<'_>, mut effects: Effects<ReplicatedCommit>) {
         for effect in effects.drain() {
             let versions = &self.inner.server.versions;
@@ -171,7 +175,7 @@ impl Versioned {
                     turn.reply(request, outcome);
                 }
                 Effect::Reply { request, outcome, .. } => {
-                    // A failed compare-and-set has no timestamp, but tells of the commits before it.
+                    // A failed compare-and-set has no timestamp, but it reveals earlier commits.
                     let at = if outcome == Outcome::Done {
                         versions.committed_at(request)
                     } else {

@@ -1,5 +1,6 @@
-//! Read-only transactions (§4.1.4, §4.2.2). The leader of a register's shard chooses the timestamp, and asks for the
-//! register and its partner. It has no timer: if an answer is lost, the client's retry makes it ask again.
+//! Read-only transactions (§4.1.4, §4.2.2). The leader of a register's shard chooses a timestamp and reads both the
+//! register and its paired register. There is no retry timer, because the client's retry resends any unanswered
+//! reads.
 
 use super::spec::{Found, Read, ReadAt};
 use super::{Envelope, Output, Turn, Versioned, Why};
@@ -8,14 +9,14 @@ use crate::model::{Command, Key, NodeId, Op, Outcome, RequestId};
 use crate::replicated_commit::{self as base, Config};
 use std::collections::BTreeMap;
 
-/// The reads of a leader.
+/// A shard leader's state for snapshot reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Reads {
-    /// The transactions that it has begun.
+    /// The unfinished read-only transactions that this leader started.
     open: BTreeMap<RequestId, ReadOnly>,
-    /// The questions that wait for the safe time, with their senders.
+    /// The read requests that are waiting for the safe time, with their senders.
     waiting: Vec<(NodeId, ReadAt)>,
-    /// The last snapshot of each register, for the picture.
+    /// The last snapshot of each register, for display in the diagram.
     pub(super) cuts: BTreeMap<Key, Cut>,
 }
 
@@ -23,17 +24,19 @@ pub(super) struct Reads {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct ReadOnly {
     at: u32,
-    /// The client's register, and its partner.
+    /// The register that the client requested, and its neighbour (the key with the lowest bit flipped), which is
+    /// read in the same snapshot.
     keys: [Key; 2],
-    /// The answer on each, once it has come.
+    /// The version read for each key: `None` until the reply arrives, and `Some(None)` if the register had no
+    /// version at the snapshot.
     found: [Option<Option<Version>>; 2],
 }
 
-/// The place at which a snapshot cuts through the versions of a register.
+/// A snapshot's position in a register's list of versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cut {
     pub at: u32,
-    /// The number of versions before the cut; `None` while the read waits.
+    /// The number of versions visible to the snapshot, or `None` while the read is waiting.
     pub after: Option<u32>,
 }
 
@@ -105,7 +108,8 @@ impl Versioned {
         }
     }
 
-    /// Answers the questions that the safe time has reached. A node that no longer leads forgets its reads.
+    /// Serves the reads whose timestamp is at or below the safe time. A node that is no longer the leader discards
+    /// its reads.
     pub(super) fn serve_reads(&mut self, turn: &mut Turn<'_>) {
         if self.inner.office.is_none() {
             self.reads = Reads::default();

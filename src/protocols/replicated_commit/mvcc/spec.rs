@@ -1,4 +1,4 @@
-//! The settings, flaws, messages, timer and rules that versions add. Their codes follow those of two-phase commit.
+//! The settings, flaws, messages, timer and rules that MVCC adds. Their codes follow the codes of two-phase commit.
 
 use crate::inside::{joined_flaws, joined_messages, joined_rules, joined_settings, joined_timers, shifted};
 use crate::model::declare::{flaws, messages, number, reasons, settings, switch, variants};
@@ -41,7 +41,7 @@ flaws! {
     }
 }
 
-/// The options of a run with versions.
+/// The options for a run with MVCC enabled.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
     /// The bound on the error of every clock: ε in the paper.
@@ -50,19 +50,20 @@ pub struct Options {
 }
 
 impl Options {
-    /// `None` if no versions are kept.
+    /// Reads the options from the settings, or returns `None` if MVCC is disabled.
     pub fn of(settings: &Settings) -> Option<Self> {
         let (set, flaws) = (Set::of(settings), Flaws::of(settings));
         (set.versions || flaws != Flaws::default())
             .then_some(Self { error: Span::ms(set.clock_error.into()), flaws })
     }
 
-    /// `TT.now().latest`, in ms: true time is not beyond it.
+    /// Returns `TT.now().latest`, an upper bound on true time, in ms.
     pub fn latest(self, now: LocalTime) -> u32 {
         u32::try_from((now + self.error).0.div_ceil(1_000)).unwrap_or(u32::MAX)
     }
 
-    /// The time on a node's clock from which `TT.after(at)` holds.
+    /// Returns the earliest local time at which the timestamp `at` (in ms) has certainly passed, which is
+    /// TrueTime's `TT.after(at)`.
     pub fn after(self, at: u32) -> LocalTime {
         LocalTime(0) + Span::ms(u64::from(at) + 1) + self.error
     }
@@ -141,7 +142,7 @@ impl model::Message for Envelope {
 pub enum Timer {
     /// A two-phase commit or Raft timer.
     Commit(base::Timer),
-    /// The earliest timestamp that the node is waiting for has passed.
+    /// Fires when the earliest commit timestamp that the node is waiting for has certainly passed.
     CommitWait,
 }
 
@@ -159,7 +160,8 @@ impl TimerKind for Timer {
     }
 }
 
-/// The rules of two-phase commit and of Raft.
+/// Stands for the protocol rules of two-phase commit and Raft, so that the numeric codes of the MVCC rules start
+/// after theirs.
 struct Earlier;
 
 impl Earlier {

@@ -1,4 +1,4 @@
-//! The versions of a shard's registers and its safe time, as the applied part of its log has left them.
+//! A shard's register versions and safe time, derived from its applied log entries.
 //!
 //! An [`Op::Clock`] entry is the timestamp of the record after it. Without a record, it only advances the safe time.
 
@@ -9,26 +9,28 @@ use crate::model::{Ballot, Command, Key, Op, Outcome, RequestId};
 use crate::replicated_commit::{Server, Turn};
 use std::collections::BTreeMap;
 
-/// The versions of a shard. Timestamps are in ms, and 0 stands for none.
+/// A shard's multi-version store. Timestamps are in ms, and 0 means no timestamp.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Versions {
     /// The versions of each register, the oldest first.
     pub chains: BTreeMap<Key, Vec<Version>>,
     /// The transactions in doubt, with their prepare timestamps.
     prepared: BTreeMap<RequestId, (Command, u32)>,
-    /// The last timestamp that was applied, and the highest. They differ after the commit of another shard's transaction.
+    /// The most recently applied timestamp. It can be below the highest timestamp after committing a transaction
+    /// that another shard coordinates.
     last: u32,
     highest: u32,
-    /// The timestamp of the last commit that this shard has decided itself. Those of others arrive after their commit wait.
+    /// The timestamp of the last commit that this shard decided. Other shards' commits arrive only after their
+    /// commit wait.
     pub(super) decided: u32,
     /// The timestamp in the message that is being handled.
     pub(super) received: u32,
-    /// The events of this step, for checkers.
+    /// The MVCC events that occurred while handling the current input, which property checks inspect.
     pub(super) events: Vec<Event>,
 }
 
 impl Versions {
-    /// Applies an entry that `shard` has applied already.
+    /// Updates the versions and timestamps for a committed command, after the state machine `shard` has applied it.
     pub fn apply(&mut self, shard: &Shard, command: &Command) {
         let own = shard.partition();
         if let Op::Clock { at } = command.op {
@@ -57,8 +59,8 @@ impl Versions {
         }
     }
 
-    /// The highest timestamp at which a register can be read (§4.1.3, by register as in §4.2.4). It is below the highest
-    /// in the log, whose record may be still to come.
+    /// Returns the highest timestamp at which `key` can be read (§4.1.3, per register as in §4.2.4). It is below
+    /// the highest timestamp in the log, because the record for that timestamp may not have been applied yet.
     pub(super) fn safe_time(&self, key: Key) -> u32 {
         let in_doubt = self.prepared.values().filter(|(command, _)| command.op.writes().contains(&Some(key)));
         in_doubt.fold(self.highest, |least, (_, at)| least.min(*at)).saturating_sub(1)
@@ -89,7 +91,8 @@ impl Server {
         self.raft.tail().map(at).fold(self.versions.highest, u32::max)
     }
 
-    /// The entry that a leader has to append before a record, if that needs a timestamp (§4.2.1).
+    /// Returns the timestamp entry that the leader must append before `op`, or `None` if no timestamp is needed
+    /// (§4.2.1).
     pub(in crate::replicated_commit) fn timestamp(&self, turn: &mut Turn<'_>, op: Op) -> Option<Command> {
         let (options, received) = (turn.config.mvcc?, self.versions.received);
         let at = if let Op::End { commit, .. } = op {

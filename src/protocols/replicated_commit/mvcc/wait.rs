@@ -1,14 +1,15 @@
-//! Commit wait (§4.1.2): nothing reveals a commit before its timestamp has certainly passed. So whatever begins
-//! afterwards gets a higher timestamp, by any clock that is within the bound.
+//! Commit wait (§4.1.2) hides a commit until its timestamp has certainly passed. Any later transaction therefore
+//! gets a higher timestamp, provided that its clock is within the error bound.
 
 use super::{Envelope, Timer, Turn, Versioned, Why};
 use crate::model::mvcc::Event;
 use crate::model::{NodeId, Outcome, RequestId, Span};
 
-/// The shortest wait. On a fast clock, a shorter timer could run out without any time passing.
+/// The minimum duration of the commit-wait timer. On a fast clock, a shorter timer could expire without any
+/// simulated time passing.
 const WAIT_MIN: Span = Span(10);
 
-/// A message or an answer that reveals a commit.
+/// A message or client reply that reveals a commit, and is therefore held back until commit wait ends.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Output {
     Send(NodeId, Envelope),
@@ -19,7 +20,7 @@ pub(super) enum Output {
 pub(super) type CommitWait = Vec<(u32, Output)>;
 
 impl Versioned {
-    /// Sends an output as soon as a timestamp has passed.
+    /// Sends `output` as soon as the timestamp `at` has certainly passed.
     pub(super) fn reveal(&mut self, turn: &mut Turn<'_>, at: u32, output: Output) {
         match turn.config.mvcc.filter(|options| at > 0 && turn.now < options.after(at)) {
             None => self.emit(turn, output),

@@ -1,5 +1,4 @@
-//! Properties of a cluster with several logs, each kept by a group of nodes: they are checked for
-//! each group separately.
+//! Checks properties separately for each replication group in a cluster with several logs.
 
 pub(super) mod snapshots;
 
@@ -9,11 +8,11 @@ use crate::quorum::Rule;
 use crate::sim::{Nodes, Step};
 use std::hash::{Hash, Hasher};
 
-/// Checks a property for each group of nodes ([`Inspection::group`]), without sight of the other groups.
+/// Checks a property for each group of nodes ([`Inspection::group`]) in isolation.
 pub struct OfGroups {
     new: Box<dyn Property>,
     groups: Vec<Group>,
-    /// The cluster's rule that the rules of the groups were derived from.
+    /// The cluster-wide quorum rule from which each group's quorum rule was derived, kept to detect changes.
     whole: Option<Rule>,
 }
 
@@ -24,7 +23,7 @@ struct Group {
 }
 
 impl OfGroups {
-    /// Checks this property for each group.
+    /// Creates a check that runs a separate copy of `property` for each replication group.
     #[must_use]
     pub fn new(property: impl Property + 'static) -> Self {
         Self { new: Box::new(property), groups: Vec::new(), whole: None }

@@ -1,5 +1,5 @@
-//! The promises of read-only transactions. Both are judged by the order in which versions were written, and trust no
-//! timestamp.
+//! Checks the two guarantees of read-only transactions. Both checks use the order in which versions were written
+//! and ignore timestamps.
 
 use crate::check::Property;
 use crate::model::mvcc::{Event, Snapshot, Version};
@@ -21,17 +21,19 @@ pub(in crate::replicated_commit) static EXTERNAL: PropertyWord = PropertyWord {
     statement: text!("a read-only transaction sees every transaction that was acknowledged before it began"),
 };
 
-/// The place of each transaction among the versions of each register.
+/// The version that each transaction wrote to each register.
 #[derive(Clone, Debug, Default, Hash)]
 struct Order(BTreeMap<(RequestId, Key), Version>);
 
 impl Order {
-    /// The number of a committed transaction's version. One that its shard has not applied yet comes after all others.
+    /// Returns the version number that a committed transaction wrote to `key`. A write that its shard has not
+    /// applied yet sorts last.
     fn number(&self, by: &Command, key: Key) -> u32 {
         self.0.get(&(by.request, key)).map_or(u32::MAX, |version| version.number)
     }
 
-    /// The witness, if a snapshot has a register in a version from before a committed transaction wrote it.
+    /// Returns a witness if the snapshot read a register at a version older than the write of the committed
+    /// transaction `by`.
     fn missed(&self, by: &Command, snapshot: &Snapshot, text: Text, step: &Step<'_>) -> Option<Witness> {
         let (key, read) = *snapshot.iter().find(|(key, read)| {
             written(by).any(|own| own == *key) && read.map_or(0, |read| read.number) < self.number(by, *key)
@@ -51,7 +53,7 @@ fn written(by: &Command) -> impl Iterator<Item = Key> {
     [by.op.key(), by.op.writes()[1]].into_iter().flatten()
 }
 
-/// A snapshot that has one write of a transaction has the other too, or a later version.
+/// Checks that a snapshot that includes one write of a transaction also includes its other write, or a later version.
 #[derive(Clone, Debug, Default, Hash)]
 pub(in crate::replicated_commit) struct ConsistentSnapshot(Order);
 
@@ -77,13 +79,14 @@ impl Property for ConsistentSnapshot {
     }
 }
 
-/// A snapshot has every transaction that was acknowledged before it began, or later versions.
+/// Checks that a snapshot includes the writes of every transaction acknowledged before it began, or later versions.
 #[derive(Clone, Debug, Default, Hash)]
 pub(in crate::replicated_commit) struct ExternalConsistency {
     order: Order,
-    /// The last writer of each register that was acknowledged.
+    /// The latest acknowledged write to each register.
     acknowledged: BTreeMap<Key, Command>,
-    /// The same, as it was when each read-only transaction began.
+    /// For each read-only transaction, keyed by request ID and snapshot timestamp, the latest write to each
+    /// register that was acknowledged when it began.
     due: BTreeMap<(RequestId, u32), BTreeMap<Key, Command>>,
 }
 

@@ -1,18 +1,18 @@
-//! Finds the keys whose versions a step has changed, so that a property need not look at the others.
+//! Finds the keys whose versions changed in a simulation step, so that property checks can skip all other keys.
 
 use crate::model::{Ballot, Inspection, Key, Version, VersionVector};
 use crate::sim::Step;
 
-/// The versions that each node had after its last step: their names, and the sizes of their pasts, which change with
-/// last-writer-wins.
+/// Remembers each node's versions after its last step. It stores their IDs and the sizes of their causal histories,
+/// which last-writer-wins can change.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Changes {
     had: Vec<Vec<(Key, Ballot, u32)>>,
 }
 
 impl Changes {
-    /// Takes the versions that a node has after its step. Returns the keys that may have changed, in order: after a
-    /// start, all that the node had or has.
+    /// Records a node's versions after a step, and returns the sorted keys that may have changed. After a restart,
+    /// these are all keys that the node had or has.
     pub(super) fn keys<'a>(
         &mut self,
         nodes: usize,
@@ -40,12 +40,12 @@ impl Changes {
     }
 }
 
-/// The number of events in a vector.
+/// Returns the number of writes that a version vector covers.
 fn size(vector: &VersionVector) -> u32 {
     vector.counts().iter().map(|(_, count)| count).sum::<u32>() + vector.beyond().len() as u32
 }
 
-/// All versions at a node, including those that it holds for others.
+/// Returns all versions stored on a node, including hints.
 pub(super) fn all<'a>(now: &Inspection<'a>) -> impl Iterator<Item = &'a Version> + Clone + use<'a> {
     now.versions.iter().chain(now.hints.iter().map(|(_, version)| version))
 }

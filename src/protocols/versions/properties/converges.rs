@@ -1,4 +1,4 @@
-//! The copies of a key become equal again.
+//! Checks that the replicas of each key converge.
 
 use super::changes::{Changes, all};
 use crate::check::{Eventually, Sometimes, Wait};
@@ -10,15 +10,15 @@ use crate::quorum::Ring;
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// Every version reaches all keepers of its key that can be reached, or a version that has replaced it does.
+/// Checks that every version, or a version that supersedes it, eventually arrives at all reachable replicas of its key.
 #[derive(Clone, Debug)]
 pub struct Converges {
     ring: Ring,
-    /// The versions that some keeper lacks, the oldest first.
+    /// The versions that some replica is still missing, oldest first.
     open: BTreeMap<u32, Open>,
-    /// The number of the next entry of `open`.
+    /// The ID for the next entry in `pending_versions`.
     next: u32,
-    /// For each node, the numbers of the open versions that it lacks.
+    /// For each node, the IDs of the pending versions that it is missing.
     lacking: Vec<Vec<u32>>,
     /// All versions seen so far, by key.
     known: BTreeMap<Key, VersionVector>,
@@ -42,7 +42,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Converges {
-    /// For keys that are distributed by this ring.
+    /// Creates the check for keys that are placed by `ring`.
     #[must_use]
     pub fn new(ring: Ring) -> Self {
         Self {
@@ -55,7 +55,7 @@ impl Converges {
         }
     }
 
-    /// Waits for a version to reach the nodes that lack it. Returns its number.
+    /// Starts tracking a version until it reaches the nodes that lack it. Returns its tracking ID.
     fn wait_for(&mut self, open: Open) -> u32 {
         let number = self.next;
         self.next += 1;
@@ -135,8 +135,8 @@ impl Eventually for Converges {
         let has = |node: NodeId| all(&nodes.inspect(node)).any(|it| (it.key, it.event) == (key, event));
         let holders: Vec<NodeId> = nodes.up().iter().filter(|node| has(*node)).collect();
         let reached = |node: &NodeId| holders.iter().any(|holder| nodes.in_touch(*holder).contains(*node));
-        // A node that is down, or cut off from all holders of the version, is not waited for. A version
-        // without holders is not either.
+        // Do not wait for a node that is down or cut off from all holders of the version, or for a version that no
+        // running node has.
         let Some(node) = missing.and(nodes.up()).iter().find(reached) else {
             self.open.pop_first();
             return None;
@@ -162,15 +162,15 @@ impl Eventually for Converges {
     }
 }
 
-/// A point: copies that came to differ while nodes could not reach each other are equal again. Its time shows
-/// how long convergence took.
+/// A coverage check that detects when replicas that diverged during a partition are equal again. Its time shows how
+/// long convergence took.
 #[derive(Clone, Debug)]
 pub struct AgreeAgain {
     ring: Ring,
     apart: bool,
 }
 
-/// The names of the point.
+/// The ID, name and statement of the "Replicas agree again" check.
 pub static AGREE_AGAIN: PropertyWord = PropertyWord {
     id: "copies-agree-again",
     name: text!("Replicas agree again"),
@@ -178,7 +178,7 @@ pub static AGREE_AGAIN: PropertyWord = PropertyWord {
 };
 
 impl AgreeAgain {
-    /// For keys that are distributed by this ring.
+    /// Creates the check for keys that are placed by `ring`.
     #[must_use]
     pub const fn new(ring: Ring) -> Self {
         Self { ring, apart: false }

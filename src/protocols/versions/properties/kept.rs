@@ -1,4 +1,4 @@
-//! Acknowledged writes are not lost.
+//! Checks that acknowledged writes are never lost.
 
 use super::changes::{Changes, all};
 use crate::check::Property;
@@ -9,12 +9,12 @@ use crate::model::{
 use crate::sim::{Nodes, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Every acknowledged write is still stored at some node, or a version is whose writer had seen it.
+/// Checks that every acknowledged write is still stored on some node, or is superseded by a stored version whose
+/// writer had seen it.
 ///
-/// A write is acknowledged when a node decides it. The slot encodes the key and the event, as `Kept::event`
-/// decodes them. The versions of a node are those that it keeps and those that it holds for others; for a
-/// node that is down, those that it had. In protocols where the later clock time wins, the overwritten
-/// version counts as seen, so that such a loss is counted elsewhere and does not break this property.
+/// A write is acknowledged when a node decides it. The decision's slot encodes the key and version ID (see
+/// `version_id_from_slot`). Hints and the last versions of crashed nodes count as stored. With last-writer-wins, a
+/// discarded version counts as seen, so its loss is reported elsewhere and does not violate this property.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Kept {
     /// The acknowledged writes that no acknowledged later write replaces.
@@ -31,7 +31,7 @@ struct Open {
     at: Time,
 }
 
-/// Identifies a write.
+/// Identifies a write by its key, version ID and client request.
 type Name = (Key, Ballot, RequestId);
 
 const fn name(version: &Version) -> Name {
@@ -44,7 +44,7 @@ impl Open {
     }
 }
 
-/// The names of the property.
+/// The ID, name and statement of the "No acknowledged write is lost" property.
 pub static ACKNOWLEDGED_KEPT: PropertyWord = PropertyWord {
     id: "acknowledged-kept",
     name: text!("No acknowledged write is lost"),
@@ -55,14 +55,14 @@ pub static ACKNOWLEDGED_KEPT: PropertyWord = PropertyWord {
 };
 
 impl Kept {
-    /// No write is acknowledged yet.
+    /// Creates the check with no acknowledged writes.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// The event that a slot stands for in a cluster of `nodes` nodes. The highest byte of the slot is the
-    /// key, and the lower three bytes number the events of this key.
+    /// Decodes the version ID from a decision slot in a cluster of `nodes` nodes. The slot's highest byte is the
+    /// key, and its lower three bytes number that key's versions.
     fn event(slot: Index, nodes: usize) -> Ballot {
         Ballot::of_slot(Index(slot.0 & 0xff_ffff), nodes)
     }
@@ -85,7 +85,8 @@ impl Property for Kept {
         if keys.is_empty() {
             return None;
         }
-        // After a start all keys count, so each write must be compared with the versions of its own key only.
+        // After a restart, all keys count as changed. Group the versions by key, so that each write is compared
+        // only with versions of its own key.
         let mut present: BTreeMap<Key, Vec<&Version>> =
             keys.into_iter().map(|key| (key, Vec::new())).collect();
         for version in NodeId::all(nodes.count()).flat_map(|node| all(&nodes.inspect(node))) {

@@ -1,4 +1,4 @@
-//! Points that a run may reach.
+//! Coverage points, which detect noteworthy states that a run may reach.
 
 use crate::check::Point;
 use crate::model::PropertyWord;
@@ -23,7 +23,7 @@ pub const WRITE_OVERRULED: Point = Point::new(
     |now, _| now.overruled > 0,
 );
 
-/// A node holds a version for another node.
+/// A fallback node stores a hint for another replica.
 pub const STANDS_IN: Point = Point::new(
     &PropertyWord {
         id: "stands-in",

@@ -1,4 +1,4 @@
-//! Nodes that keep versions, for the tests of properties.
+//! Mock nodes that store versions, for testing the property checks.
 
 use crate::check::stage::command;
 use crate::model::{
@@ -7,7 +7,7 @@ use crate::model::{
 use crate::quorum::Rule;
 use crate::sim::{Nodes, Step};
 
-/// A cluster whose nodes keep versions that are set by hand.
+/// A mock cluster whose stored versions are set directly by the test.
 pub(super) struct Shelves {
     rule: Rule,
     pub(super) kept: Vec<Vec<Version>>,
@@ -15,7 +15,7 @@ pub(super) struct Shelves {
     pub(super) up: NodeSet,
 }
 
-/// A version of `x`, written as this event by a client that had seen some other versions.
+/// Creates a version of the key `x` with the ID `event`, written by a client that had read the versions in `seen`.
 pub(super) fn version(value: u32, event: (u32, u8), seen: &[&Version]) -> Version {
     let mut past = VersionVector::new();
     seen.iter().for_each(|older| {

@@ -1,4 +1,4 @@
-//! The version vectors of a node never lose an event.
+//! Checks that a node's version vectors never go backwards.
 
 use super::changes::Changes;
 use crate::check::Property;
@@ -6,17 +6,17 @@ use crate::model::{Arg, ArgKind, Key, NodeId, NodeSet, Packed, PropertyWord, Ver
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The version vector that a node has of a key only grows, except in a crash that loses unwritten events.
+/// Checks that a node's version vector for a key only grows, except when a crash loses unflushed writes.
 ///
-/// It is the union over all versions of the key at this node: the events that their writers had seen, and
-/// the writes themselves.
+/// A node's vector for a key covers all versions of the key that the node stores, and all writes that their writers
+/// had seen.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct VectorsGrow {
     changes: Changes,
     vectors: BTreeMap<(NodeId, Key), VersionVector>,
 }
 
-/// The names of the property.
+/// The ID, name and statement of the "Version vectors only grow" property.
 pub static VECTORS_GROW: PropertyWord = PropertyWord {
     id: "vectors-grow",
     name: text!("Version vectors only grow"),
@@ -24,7 +24,7 @@ pub static VECTORS_GROW: PropertyWord = PropertyWord {
 };
 
 impl VectorsGrow {
-    /// No version has been seen yet.
+    /// Creates the check with no observed versions.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

@@ -1,4 +1,4 @@
-//! Decisions are backed by votes that were really cast, with the weights of the quorum rule.
+//! Checks that every decision is supported by enough weighted votes that were actually cast.
 
 use crate::check::Property;
 use crate::model::{Arg, Ballot, Command, Entry, NodeSet, PropertyWord, Witness};
@@ -6,21 +6,21 @@ use crate::quorum::{Phase, Rule};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// A motion is decided *yes* only if the votes for it reach the threshold, and *no* only if the votes that
-/// are not against it cannot reach it.
+/// Checks that a motion passes only if its yes votes reach the threshold, and is rejected only if the nodes that
+/// did not vote no cannot reach it.
 ///
-/// The votes are those on the voters' disks ([`accepted`](crate::model::Durable::accepted): the motion
-/// with its command, or with a no-op for a vote against it), not those that a coordinator has counted.
-/// The slot of a decision is the number of its motion: (round − 1) · nodes + index of the coordinator. A
-/// no-op in it is a *no*.
+/// The check reads votes from the voters' disks rather than from the coordinator's tally.
+/// [`accepted`](crate::model::Durable::accepted) gives the motion with its command, or with a no-op for a no vote.
+/// A decision's slot identifies its motion as (round − 1) · nodes + coordinator index, and a no-op in that slot
+/// means that it was rejected.
 #[derive(Clone, Debug, Hash)]
 pub struct Backed {
     phase: Phase,
     votes: BTreeMap<Ballot, Votes>,
-    /// All rules that have been in force; the last one is in force now.
+    /// Every quorum rule (weights and thresholds) that has been in effect during the run, oldest first.
     rules: Vec<Rule>,
-    /// The first decision on each motion. A node that learns it later, when weights have
-    /// changed, does not decide anew.
+    /// The first decision on each motion. A node that learns the same decision later is not checked again, because
+    /// the weights may have changed.
     decided: BTreeMap<Ballot, Command>,
 }
 
@@ -29,7 +29,7 @@ pub struct Backed {
 struct Votes {
     yes: NodeSet,
     no: NodeSet,
-    /// The index of the rule that was in force when the first vote was cast.
+    /// The index in `rule_history` of the quorum rule that was in effect when the motion's first vote was cast.
     since: usize,
 }
 
@@ -43,7 +43,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Backed {
-    /// `phase` is an index into the protocol's list of phases.
+    /// Creates the check for the quorum of `phase`, which is an index into the protocol's phases.
     #[must_use]
     pub const fn new(phase: Phase) -> Self {
         Self { phase, votes: BTreeMap::new(), rules: Vec::new(), decided: BTreeMap::new() }

@@ -1,13 +1,13 @@
-//! No node that has voted stays in doubt.
+//! Checks that no voter stays in doubt about a motion's outcome.
 
 use crate::check::{Eventually, Ground, Wait};
 use crate::model::{Arg, Ballot, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
-/// Every node that votes on a motion learns its outcome.
+/// Checks that every node that votes on a motion eventually learns its outcome.
 ///
-/// A vote counts when it is on the voter's disk, as the command [accepted](crate::model::Durable::accepted)
-/// last. Motions are numbered as slots in the same way as in [`super::Backed`].
+/// A vote counts once it is on the voter's disk as the last [accepted](crate::model::Durable::accepted) command.
+/// Motions map to slots as in [`super::DecisionsHaveEnoughVotes`].
 #[derive(Clone, Debug)]
 pub struct Doubt {
     ground: Ground,
@@ -25,7 +25,7 @@ static WORD: PropertyWord = PropertyWord {
 };
 
 impl Doubt {
-    /// No node has voted yet.
+    /// Creates the check with no recorded votes.
     #[must_use]
     pub const fn new(ground: Ground) -> Self {
         Self { ground, open: Vec::new(), last: Vec::new() }

@@ -1,9 +1,9 @@
-//! Points that a run may reach.
+//! Coverage points, which detect noteworthy states that a run may reach.
 
 use crate::check::Point;
 use crate::model::PropertyWord;
 
-/// A motion is carried.
+/// Reached when a motion passes.
 pub const CARRIED: Point = Point::new(
     &PropertyWord {
         id: "motion-carried",
@@ -13,7 +13,7 @@ pub const CARRIED: Point = Point::new(
     Point::decides_command,
 );
 
-/// A motion is rejected: a no-op is decided in its slot.
+/// Reached when a motion is rejected, which decides a no-op in its slot.
 pub const REJECTED: Point = Point::new(
     &PropertyWord {
         id: "motion-rejected",

@@ -21,8 +21,8 @@ pub(super) fn longer(chain: u64, transaction: u64) -> u64 {
     state.finish()
 }
 
-/// The transactions that a step has delivered: slot, epoch and command. The empty ones that a log starts with are
-/// left out: they were broadcast before the run.
+/// Returns the slot, epoch and command of each transaction delivered in a step. The no-ops of an initial log are
+/// skipped, because they were broadcast before the run.
 pub(super) fn delivered(step: &Step<'_>) -> impl Iterator<Item = (Index, u32, Command)> {
     let of_run = step.decided.iter().filter(|(_, entry)| entry.command != Command::NOOP);
     of_run.map(|(slot, entry)| (*slot, entry.term.0, entry.command))
@@ -33,12 +33,12 @@ pub(super) fn delivered(step: &Step<'_>) -> impl Iterator<Item = (Index, u32, Co
 #[derive(Clone, Debug, Hash, Default)]
 pub(super) struct Broadcasts {
     sent: BTreeMap<(u32, NodeId), Vec<u64>>,
-    /// For each node, the last epoch that it led, and the index up to which its log has been read for it.
+    /// For each node, the last epoch that it led and the last log index scanned in that epoch.
     read: Vec<(u32, Index)>,
 }
 
 impl Broadcasts {
-    /// Records the transactions that a step has added.
+    /// Records the transactions that a primary appended to its log in one simulation step.
     pub(super) fn read(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
         self.read.resize(nodes.count(), (0, Index(0)));
         let now = nodes.inspect(step.node);
@@ -58,7 +58,7 @@ impl Broadcasts {
         }
     }
 
-    /// The primaries of an epoch, each with the transactions that it has broadcast.
+    /// Returns each primary of `epoch` with the fingerprints of the transactions that it has broadcast, in order.
     pub(super) fn of(&self, epoch: u32) -> impl Iterator<Item = (NodeId, &[u64])> {
         let all = self.sent.range((epoch, NodeId(0))..=(epoch, NodeId(u8::MAX)));
         all.map(|((_, node), sent)| (*node, sent.as_slice()))

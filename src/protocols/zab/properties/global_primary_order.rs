@@ -5,7 +5,7 @@ use crate::check::Property;
 use crate::model::{Arg, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The names of the property (Zab, §III-A).
+/// The ID, name and statement of this property (Zab, §III-A).
 pub static GLOBAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
     id: "global-primary-order",
     name: text!("Global Primary Order"),
@@ -21,7 +21,7 @@ pub struct GlobalPrimaryOrder {
 }
 
 impl GlobalPrimaryOrder {
-    /// No transaction has been delivered yet.
+    /// Creates the check with no recorded deliveries.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

@@ -5,7 +5,7 @@ use crate::check::Property;
 use crate::model::{Arg, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The names of the property (Zab, §III-A).
+/// The ID, name and statement of this property (Zab, §III-A).
 pub static INTEGRITY: PropertyWord = PropertyWord {
     id: "integrity",
     name: text!("Integrity"),
@@ -19,7 +19,7 @@ pub struct Integrity {
 }
 
 impl Integrity {
-    /// No transaction has been broadcast yet.
+    /// Creates the check with no recorded broadcasts.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

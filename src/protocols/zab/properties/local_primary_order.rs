@@ -6,7 +6,7 @@ use crate::check::Property;
 use crate::model::{Arg, Index, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
-/// The names of the property (Zab, §III-A).
+/// The ID, name and statement of this property (Zab, §III-A).
 pub static LOCAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
     id: "local-primary-order",
     name: text!("Local Primary Order"),
@@ -26,7 +26,7 @@ pub struct LocalPrimaryOrder {
 }
 
 impl LocalPrimaryOrder {
-    /// No transaction has been broadcast yet.
+    /// Creates the check with no recorded broadcasts.
     #[must_use]
     pub fn new() -> Self {
         Self::default()

@@ -2,8 +2,8 @@
 
 use crate::model::PropertyWord;
 
-/// The names of [`Agreement`](crate::check::Agreement) in protocols that deliver a history (Zab, §III-A: Agreement;
-/// `Zab.tla`: PrefixConsistency).
+/// The ID, name and statement of [`Agreement`](crate::check::Agreement) for protocols that deliver a history
+/// (Agreement in Zab, §III-A, and PrefixConsistency in `Zab.tla`).
 pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
     id: "prefix-consistency",
     name: text!("Agreement"),
@@ -13,7 +13,7 @@ pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
     ),
 };
 
-/// The names of [`ElectionSafety`](crate::check::ElectionSafety) in `Zab.tla` (Leadership1).
+/// The ID, name and statement of [`ElectionSafety`](crate::check::ElectionSafety) for Zab (Leadership1 in `Zab.tla`).
 pub static LEADERSHIP: PropertyWord = PropertyWord {
     id: "leadership",
     name: text!("Leadership"),

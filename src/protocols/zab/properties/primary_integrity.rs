@@ -8,7 +8,7 @@ use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-/// The names of the property (Zab, §III-A).
+/// The ID, name and statement of this property (Zab, §III-A).
 pub static PRIMARY_INTEGRITY: PropertyWord = PropertyWord {
     id: "primary-integrity",
     name: text!("Primary Integrity"),
@@ -31,7 +31,8 @@ pub struct PrimaryIntegrity {
 }
 
 impl PrimaryIntegrity {
-    /// For a protocol that learns about earlier epochs in one phase, and commits in another.
+    /// Creates the check for a protocol that learns about earlier epochs in phase `discover` and commits in phase
+    /// `commit`.
     #[must_use]
     pub const fn new(discover: Phase, commit: Phase) -> Self {
         Self { discover, commit, order: Vec::new(), begun: BTreeMap::new() }

@@ -6,7 +6,7 @@ use crate::model::{Arg, Index, NodeId, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
-/// The names of the property (Zab, §III-A).
+/// The ID, name and statement of this property (Zab, §III-A).
 pub static TOTAL_ORDER: PropertyWord = PropertyWord {
     id: "total-order",
     name: text!("Total Order"),
@@ -15,21 +15,22 @@ pub static TOTAL_ORDER: PropertyWord = PropertyWord {
     ),
 };
 
-/// All nodes that deliver a transaction have delivered the same sequence before it. This sequence is
-/// remembered as a fingerprint, so that a transaction takes a word or two, whatever the number of nodes.
+/// Checks that all nodes deliver the same sequence before any given transaction. Sequences are stored as
+/// fingerprints, so each transaction needs only a few machine words, regardless of the number of nodes.
 #[derive(Clone, Debug, Hash, Default)]
 pub struct TotalOrder {
-    /// For each slot, the transaction that was delivered there first, the sequence before it, and the
-    /// node that delivered it.
+    /// The first delivery at each log index: the transaction's hash, the hash of all transactions delivered before
+    /// it, and the delivering node.
     order: Vec<Option<(u64, u64, NodeId)>>,
-    /// The same for transactions that were delivered in other slots, or later in the same slot.
+    /// The transactions delivered at an index that already held a different one. Maps each transaction's hash to
+    /// the hash of all preceding transactions and the delivering node.
     further: BTreeMap<u64, (u64, NodeId)>,
-    /// For each node, the last slot delivered, and the sequence up to it.
+    /// For each node, the last log index delivered, and the hash of all transactions up to that index.
     nodes: Vec<(Index, u64)>,
 }
 
 impl TotalOrder {
-    /// No transaction has been delivered yet.
+    /// Creates the check with no recorded deliveries.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -62,8 +63,8 @@ impl Property for TotalOrder {
         for (slot, epoch, command) in delivered(step) {
             let (place, it) = (slot.before().0 as usize, transaction(epoch, &command));
             if slot != reached + 1 {
-                // The node goes on after a snapshot, which stands for the sequence that
-                // others have delivered.
+                // The node is continuing after a snapshot, which is assumed to contain the sequence that other
+                // nodes delivered.
                 let before =
                     place.checked_sub(1).and_then(|before| self.order.get(before).copied().flatten());
                 chain = before.map_or(0, |(it, before, _)| longer(before, it));

@@ -1,7 +1,8 @@
-//! The clients. The simulator's own choose the operations and the rests; no request is ever repeated.
+//! The clients of `quorate exec`. They use the simulator's client logic to choose operations and think times, but
+//! never retry a request.
 //!
-//! In Maelstrom and in a recording, a name such as `c1` has one request under way at most. That is a *lane* here. Each
-//! client has one, and borrows spare ones for further requests.
+//! In Maelstrom and in recordings, a client name such as `c1` can have at most one outstanding request. Such a name
+//! is called a *lane* here. Each client owns one lane, and borrows spare lanes for concurrent requests.
 
 use super::wire::{Call, Completion};
 use crate::model::{ClientId, NodeId, Op, Outcome, Span, SpanRange, Time, Value};
@@ -10,11 +11,13 @@ use crate::sim::{Client, ClientPlan, Force, Pace, Plan, Stream};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// One change in so many writes 0, as in Maelstrom; some programs take it for no value. All other values are unique.
+/// One in this many updates writes 0, as in Maelstrom, because some programs mistake 0 for a missing value. All
+/// other values are unique.
 const ZERO_EVERY: u64 = 5;
-/// No more 0 is written after so many with an unknown outcome, each of which multiplies the orders that a check must try.
+/// Clients stop writing 0 after this many such writes have an unknown outcome, because each multiplies the
+/// orderings that the linearizability check must try.
 const UNKNOWN_ZEROS_MAX: u32 = 6;
-/// The most lateness that is made up for, to keep a rate.
+/// How far clients may fall behind the target request rate and still catch up by sending faster.
 const CATCH_UP: Span = Span::ms(50);
 
 #[derive(Clone, Copy)]
@@ -31,17 +34,17 @@ pub(super) struct Request {
 
 pub(super) struct Clients {
     clients: Vec<Client>,
-    /// The node that each client asks next; `None`: any.
+    /// The node to which each client sends its next request, or `None` for a random node.
     targets: Vec<Option<NodeId>>,
     lanes: [Option<Request>; CLIENTS_MAX],
-    /// The times of the next requests, with their clients.
+    /// The times of the upcoming requests, each with its client's index.
     turns: BinaryHeap<Reverse<(Time, usize)>>,
     nodes: usize,
     seed: u64,
     stream: Stream,
-    /// The latest `msg_id` of each lane.
+    /// The latest `msg_id` sent under each Maelstrom client name, such as `c1`.
     msg_ids: [u64; CLIENTS_MAX],
-    /// The mean time between two requests of any clients, and the earliest time for the next.
+    /// The mean time between requests, across all clients.
     gap: Span,
     next_slot: Time,
     /// The number of writes and compare-and-sets so far.
@@ -87,7 +90,7 @@ impl Clients {
         self.turns.peek().map(|Reverse((at, _))| self.next_slot.max(*at))
     }
 
-    /// Whether a lane has ever made a request with this `msg_id`.
+    /// Returns whether the Maelstrom client with index `lane` has ever sent a request with this `msg_id`.
     pub fn has_sent(&self, lane: usize, msg_id: u64) -> bool {
         self.msg_ids.get(lane).is_some_and(|latest| (1..=*latest).contains(&msg_id))
     }
@@ -96,7 +99,8 @@ impl Clients {
         self.lanes.iter().flatten().copied()
     }
 
-    /// Takes the next turn. There is no request if the client has finished, or finds no lane.
+    /// Issues the next scheduled request. Returns `None` if its client has finished, or if every Maelstrom client
+    /// name that it may use already has a request outstanding.
     pub fn issue(&mut self, now: Time) -> Option<Request> {
         let Reverse((_, index)) = self.turns.pop()?;
         let spare = self.clients.len()..CLIENTS_MAX;
@@ -135,7 +139,7 @@ impl Clients {
         if let Op::Cas { expect, .. } = op { Call::Cas(expect.0, value) } else { Call::Write(value) }
     }
 
-    /// Ends a request, and plans the next. Returns false if it has ended before.
+    /// Completes a request and schedules the next. Returns `false` if the request had already completed.
     pub fn complete(&mut self, request: Request, completion: &Completion, now: Time) -> bool {
         if self.lanes[request.lane].take_if(|open| open.msg_id == request.msg_id).is_none() {
             return false;
@@ -160,7 +164,7 @@ impl Clients {
     }
 }
 
-/// What the simulator's client learns, to choose its next compare-and-set.
+/// Converts a completion to the outcome that the simulator's client uses to choose its next compare-and-set.
 fn outcome(call: Call, completion: &Completion) -> Outcome {
     match (completion, call) {
         (Completion::Ok(found), Call::Read) => {

@@ -1,4 +1,5 @@
-//! The part of a scenario that applies to real processes.
+//! Builds the configuration of `quorate exec` from its options and the parts of a scenario that apply to real
+//! processes.
 
 use super::wire::Roster;
 use super::{Nemesis, Options, group, nemesis};
@@ -13,12 +14,13 @@ use std::time::Duration;
 
 const NODES_USUAL: usize = 3;
 const DURATION_USUAL: Span = Span::ms(10_000);
-/// The simulator's usual `retry` is too short for real processes.
+/// The default client timeout in `quorate exec`. The simulator's default `retry` timeout is too short for real
+/// processes.
 const RETRY_USUAL: Span = Span::ms(1_000);
-/// The requests a second that `--rate` may ask for.
+/// The valid range of `--rate`, in requests per second.
 const RATES: RangeInclusive<f64> = 0.01..=100_000.0;
 
-/// The value of `--concurrency`.
+/// The number of clients that `--concurrency` requests, either in total or per node.
 #[derive(Clone, Copy)]
 pub(super) struct Concurrency {
     count: usize,
@@ -40,17 +42,17 @@ impl Concurrency {
 
 pub(super) struct Conditions {
     pub roster: Roster,
-    /// The mean time between two requests under `--rate`; otherwise 0.
+    /// The mean time between requests if `--rate` is set, or 0 otherwise.
     pub gap: Span,
-    /// Its times include the warm-up.
+    /// The network, faults and clients. All times include the warm-up period.
     pub plan: Plan,
     pub end: Time,
-    /// The silence after which a node hangs.
+    /// How long a node may stay silent before it is reported as unresponsive.
     pub timeout: Duration,
 }
 
 impl Conditions {
-    /// Reads the scenario and the options, and says what is not applied.
+    /// Builds the configuration from the options and the scenario, and warns about any settings that are ignored.
     pub fn read(options: &Options, lang: Lang) -> Result<Self, Failure> {
         let mut scenario = scenario(options, lang)?;
         let length = |option, ms| span(option, ms, DURATION_LEAST..=DURATION_MAX, lang);
@@ -61,12 +63,12 @@ impl Conditions {
         };
         let interval = match options.nemesis_interval {
             Some(given) => seconds("--nemesis-interval", given, lang)?,
-            // Most mistakes show only once a partition has healed.
+            // Most bugs only appear after a partition has healed.
             None => Span::ms(10_000).min(Span(duration.0 / 5)),
         };
         let rate = options.rate.map(|rate| within("--rate", rate, RATES, lang)).transpose()?;
         if let Some(Nemesis::Partition) = options.nemesis {
-            // Without a scenario and its seed, each run tries other partitions.
+            // Without a scenario to provide the seed, each run uses different partitions.
             let seed =
                 if options.scenario.is_some() { scenario.seed } else { RandomState::new().hash_one(0) };
             add_partitions(&mut scenario, duration, interval, seed, lang);
@@ -201,7 +203,7 @@ fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
     Ok(scenario)
 }
 
-/// Clients on all nodes, which share keys.
+/// Returns the default clients, which are spread over all nodes and share their keys.
 fn usual_clients(nodes: usize, asked: Option<usize>) -> Vec<ClientPlan> {
     let count = asked.unwrap_or(nodes.max(6)).min(CLIENTS_MAX);
     // The check is inconclusive if too many operations on one key overlap.
@@ -231,7 +233,7 @@ fn unapplied_flag(kind: &FaultType) -> Option<&'static str> {
     }
 }
 
-/// The fields of the document that have no effect, and the parts of the others that have none.
+/// Returns the names of the scenario fields and fault kinds that `exec` ignores.
 fn unapplied(scenario: &Scenario) -> Vec<&'static str> {
     let mut names = beyond_exec(scenario);
     names.extend((!scenario.network.own.is_empty()).then_some("network.delays"));

@@ -1,4 +1,4 @@
-//! The ways in which a node misbehaves, and their limits.
+//! The ways in which a node process can misbehave, and the limits used to detect them.
 
 use crate::model::{Lang, Text, said};
 use std::process::ExitStatus;
@@ -6,13 +6,13 @@ use std::time::{Duration, Instant};
 
 /// The longest line on standard output, in bytes.
 pub(super) const LINE_MAX: usize = 4 << 20;
-/// The most bytes that wait for a node to read them, and the most that it has under way.
+/// The limit in bytes on a node's unread input and, separately, on its in-flight messages.
 pub(super) const BACKLOG_MAX: usize = 16 << 20;
-/// The most characters of a node's line that are shown.
+/// The maximum number of characters to quote from a line of a node's output.
 const SHOWN_MAX: usize = 200;
 
 pub(super) enum Defect {
-    /// A line, and what is wrong with it.
+    /// The node printed an invalid line. Holds the line and the reason.
     Nonsense(String, Text),
     LongLine,
     Floods,
@@ -85,7 +85,7 @@ pub(super) fn clipped(line: &str) -> String {
         .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
 }
 
-/// Tells a flood from a burst.
+/// A rate limiter that allows short bursts but detects sustained flooding.
 pub(super) struct TokenBucket {
     tokens: f64,
     burst: f64,
@@ -117,7 +117,7 @@ impl TokenBucket {
         self.tokens += count as f64;
     }
 
-    /// Returns whether there were enough.
+    /// Takes `count` tokens, and returns whether enough were available.
     pub fn take(&mut self, count: usize) -> bool {
         let passed = std::mem::replace(&mut self.filled, Instant::now()).elapsed();
         self.tokens = self.burst.min(self.tokens + passed.as_secs_f64() * self.per_second) - count as f64;

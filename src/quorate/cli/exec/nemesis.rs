@@ -1,12 +1,13 @@
-//! The faults of `--nemesis partition`: the network splits and heals in turn.
+//! Generates the faults for `--nemesis partition`, which repeatedly partitions and heals the network.
 //!
-//! As in Jepsen's `nemesis.combined`, a split cuts off one node, less than a third of them, or the smaller half. Its ring
-//! of overlapping majorities is left out, as a recording could not show it.
+//! As in Jepsen's `nemesis.combined`, a partition isolates one node, less than a third of the nodes, or the smaller
+//! half. Jepsen's ring of overlapping majorities is omitted, because a recording cannot represent it.
 
 use crate::model::{NodeId, Span, SpanRange, Time};
 use crate::sim::{FaultSpec, FaultType, Force, Stream};
 
-/// The partitions of a run. The first begins within its first third, so that a short run has one too.
+/// Generates random partitions. The first starts within the first third of the run, so that short runs get a
+/// partition too.
 pub(super) fn partitions(
     nodes: usize,
     duration: Span,

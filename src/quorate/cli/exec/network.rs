@@ -1,10 +1,10 @@
-//! The fate of messages, under the scenario's delays and the faults that are open.
+//! Decides whether and when each message arrives, based on the scenario's delays and the active faults.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
 use crate::sim::{FaultSpec, FaultType, Force, Plan, Stream, Transit, Weather};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The sender and the recipient.
+/// A directed network link, as a (sender, recipient) pair.
 pub(super) type Link = (NodeId, NodeId);
 
 #[derive(Clone, Copy)]
@@ -19,7 +19,6 @@ pub(super) struct Network<'a> {
     nodes: usize,
     pub faults: Vec<FaultSpec>,
     pub weather: Weather,
-    /// The open faults, by their index.
     open: BTreeSet<u16>,
     stream: Stream,
     last_arrivals: BTreeMap<Link, Time>,
@@ -53,7 +52,7 @@ impl<'a> Network<'a> {
         self.open.is_empty()
     }
 
-    /// The groups into which all open partitions together split the nodes.
+    /// Returns the groups into which the active partitions, combined, split the nodes.
     pub fn sides(&self) -> Vec<NodeSet> {
         let mut sides = vec![NodeSet::full(self.nodes)];
         for fault in &self.open {
@@ -68,12 +67,12 @@ impl<'a> Network<'a> {
         sides
     }
 
-    /// The time between a client and a node.
+    /// Samples the one-way delay between a client and a node.
     pub fn client_delay(&mut self) -> Span {
         self.plan.network.clients.draw(&mut self.stream)
     }
 
-    /// The fate of a message, and of its duplicate if it has one.
+    /// Returns the delivery outcome of a message, and of its duplicate if the network duplicates it.
     pub fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<Fate> {
         if from == to {
             return vec![Fate { at: now, is_lost: false }];

@@ -1,4 +1,4 @@
-//! One life of a node: its handshake, the watch on its health, and its clean stop.
+//! One incarnation of a node process: its `init` handshake, health checks and clean shutdown.
 
 use super::defect::{BACKLOG_MAX, Defect, TokenBucket};
 use super::pipes::Line;
@@ -7,13 +7,14 @@ use super::wire::{self, Roster};
 use crate::model::NodeId;
 use std::time::{Duration, Instant};
 
-/// The most bytes that are kept for a node that is paused or starting. It needs room to catch up.
+/// The maximum number of bytes to queue for a node that is paused or starting. This is below the backlog limit, so
+/// that the node has room to catch up.
 const HELD_MAX: usize = BACKLOG_MAX / 2;
 
-/// The time from SIGTERM to the kill.
+/// How long a node has to exit after SIGTERM before it is killed.
 pub(super) const GRACE: Duration = Duration::from_secs(5);
 
-/// A clean stop that is under way.
+/// A clean shutdown in progress.
 pub(super) struct Shutdown {
     since: Instant,
     /// Whether the node loses its disk afterwards.
@@ -24,21 +25,21 @@ pub(super) struct Node {
     pub process: Process,
     pub is_paused: bool,
     pub shutdown: Option<Shutdown>,
-    /// Whether all that it has printed has been handled.
+    /// Whether the node's standard output has ended and been fully processed.
     is_drained: bool,
-    /// The number of its latest requests that have all timed out.
+    /// The number of requests to this node that have timed out since the last reply.
     pub unanswered: u32,
-    /// The lines that wait for its `init_ok`; `None` after that.
+    /// The input lines queued until the node sends `init_ok`, or `None` once it has done so.
     held: Option<String>,
-    /// Since when it owes an `init_ok`, or any message after a request.
+    /// When the router began waiting for the node's `init_ok`, or for any output after a request.
     silent_since: Option<Instant>,
     allowance: TokenBucket,
-    /// The lines that it may print for each that it gets, beyond its allowance.
+    /// The number of lines that the node may print beyond its rate limit for each line that it receives.
     fan_out: usize,
 }
 
 impl Node {
-    /// Sends `init`.
+    /// Wraps a newly started process and sends it the `init` message.
     pub fn new(process: Process, id: NodeId, roster: Roster) -> Self {
         process.send(&wire::init(id, roster));
         Self {
@@ -71,7 +72,7 @@ impl Node {
         if self.allowance.take(1) { Ok(()) } else { Err(Defect::Floods) }
     }
 
-    /// Returns whether there was room for the line.
+    /// Sends a line to the node, or queues it until `init_ok`. Returns `false` if the queue is full.
     pub fn deliver(&mut self, line: &str) -> bool {
         match &mut self.held {
             Some(held) if held.len() < HELD_MAX => held.extend([line, "\n"]),
@@ -81,7 +82,7 @@ impl Node {
         true
     }
 
-    /// Like [`Self::deliver`], even before `init_ok`.
+    /// Like [`Self::deliver`], but does not wait for `init_ok`.
     pub fn deliver_at_once(&mut self, line: &str) -> bool {
         let has_room = self.process.inbox.backlog() <= if self.is_paused { HELD_MAX } else { BACKLOG_MAX };
         if has_room {
@@ -108,22 +109,24 @@ impl Node {
         self.shutdown.is_some()
     }
 
-    /// Whether it has shut down, with all children that print for it.
+    /// Returns whether the clean shutdown is complete, including any child processes that share the node's output.
     pub fn has_stopped(&mut self) -> bool {
         self.is_stopping() && self.is_drained && self.process.has_exited()
     }
 
-    /// Whether it has had its [`GRACE`].
+    /// Returns whether the shutdown has taken longer than [`SHUTDOWN_GRACE_PERIOD`].
     pub fn is_overdue(&self) -> bool {
         self.shutdown.as_ref().is_some_and(|shutdown| shutdown.since.elapsed() > GRACE)
     }
 
-    /// A fault has begun or ended, which excuses its silence so far.
+    /// Resets the unresponsiveness timer. Called when a fault starts or ends, because the fault may explain the
+    /// silence.
     pub fn excuse(&mut self) {
         self.silent_since = (!self.is_ready()).then(Instant::now);
     }
 
-    /// For how long it has owed a message. During a fault, a correct node may have nothing to say.
+    /// Returns how long the router has been waiting for output from the node. Returns `None` for an initialised
+    /// node during a fault, because a correct node may then stay silent.
     pub fn silence(&self, is_calm: bool) -> Option<Duration> {
         let is_due = !self.is_paused && (is_calm || !self.is_ready());
         self.silent_since.filter(|_| is_due).map(|since| since.elapsed())

@@ -1,4 +1,4 @@
-//! The files that a run writes: the recording and the logs.
+//! Validates and writes the output files of `quorate exec`: the recording of the run and the nodes' logs.
 
 use super::Options;
 use super::recorder::TITLE;
@@ -10,10 +10,11 @@ use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
-/// More bytes than the first line of a recording of ours has.
+/// An upper bound on the length of the first line of a recording written by `quorate exec`.
 const HEAD_MAX: u64 = 4_096;
 
-/// Checks all outputs before the run. Any argument of the program may name a file that it reads.
+/// Validates all output paths before the run. Every argument of the program is treated as a possible input file,
+/// which must not be overwritten.
 pub(super) fn check(options: &Options, roster: Roster, lang: Lang) -> Result<(), Failure> {
     let values = options.program.iter().filter_map(|word| Some(word.to_str()?.split_once('=')?.1));
     let mut inputs = Vec::from_iter(options.program.iter().map(Path::new));
@@ -39,7 +40,7 @@ pub(super) fn save(path: &Path, recording: &str, lang: Lang) -> bool {
     written.inspect_err(|failure| complain(failure)).is_ok()
 }
 
-/// Refuses a file that contains anything but an earlier recording.
+/// Fails if writing to `path` would overwrite anything other than an earlier recording.
 fn refuse_foreign(path: &Path, lang: Lang) -> Result<(), Failure> {
     if !output::replaces(path) || fs::metadata(path).is_ok_and(|known| known.len() == 0) || is_ours(path) {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The work on the three pipes of a process, in bounded memory.
+//! Handles the standard input, output and error of a node process, using bounded memory.
 
 use super::defect::{Defect, LINE_MAX, TokenBucket};
 use super::traceback::excerpt;
@@ -14,7 +14,7 @@ use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 
-/// The end of an output.
+/// A ring buffer that holds the last bytes of an output stream.
 #[derive(Clone)]
 pub(super) struct Tail {
     bytes: Arc<Mutex<VecDeque<u8>>>,
@@ -26,7 +26,7 @@ impl Tail {
         Self { bytes: Arc::default(), capacity }
     }
 
-    /// The `last` lines, of which the very last may be unfinished, and any tracebacks before them.
+    /// Returns the final `last` lines and any earlier tracebacks. The very last line may be incomplete.
     pub fn lines(&self, last: usize) -> Vec<String> {
         let mut bytes = self.bytes.lock().unwrap_or_else(PoisonError::into_inner);
         excerpt(&String::from_utf8_lossy(bytes.make_contiguous()), last)
@@ -51,7 +51,8 @@ impl<R: Read> Read for Tee<R> {
 /// A line on standard output.
 pub(super) struct Line {
     pub text: String,
-    /// Whether the output has ended in place of a newline. The text is then empty, or may be cut off.
+    /// Whether the line ended at the end of the stream rather than at a newline. If so, the text is empty or
+    /// possibly truncated.
     pub is_last: bool,
 }
 
@@ -59,7 +60,7 @@ pub(super) struct Line {
 pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(Line) -> bool) -> Result<(), Defect> {
     let (mut pipe, mut line) = (BufReader::new(pipe), Vec::new());
     loop {
-        // An error ends the output.
+        // Treat a read error as the end of the stream.
         let _ = pipe.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line);
         if line.len() > LINE_MAX {
             return Err(Defect::LongLine);
@@ -90,10 +91,10 @@ pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<(File, PathBuf)>) 
     Ok(())
 }
 
-/// Standard input. Writing to it never blocks.
+/// A non-blocking queue that feeds a process's standard input.
 pub(super) struct Inbox {
     lines: Sender<String>,
-    /// The bytes that are not yet in the pipe.
+    /// The number of bytes not yet written to the pipe.
     backlog: Arc<AtomicUsize>,
 }
 
@@ -116,7 +117,7 @@ impl Inbox {
 
     pub fn push(&self, line: &str) {
         self.backlog.fetch_add(line.len() + 1, Relaxed);
-        // A node that has closed its input is found when it dies or does not answer.
+        // Ignore errors. A node that closes its input is detected when it exits or stops responding.
         let _ = self.lines.send(format!("{line}\n"));
     }
 }

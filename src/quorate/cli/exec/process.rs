@@ -1,4 +1,4 @@
-//! Starts the program, and keeps its last lines.
+//! Spawns the node processes, and keeps their last lines of output for error reports.
 
 use super::Options;
 use super::defect::Defect;
@@ -20,20 +20,21 @@ use std::sync::mpsc::{Receiver, SyncSender, TryRecvError, channel, sync_channel}
 use std::thread;
 use std::time::Duration;
 
-/// The most lines that wait for the router. Beyond that, the nodes wait.
+/// The maximum number of output lines queued for the router. When the queue is full, the nodes block.
 pub(super) const LINES_WAITING_MAX: usize = 64;
-/// The longest wait for the rest of a killed process's log, which a daemon may keep open.
+/// How long to wait for the rest of a killed process's standard error, which a daemon may keep open.
 const LOG_WAIT: Duration = Duration::from_secs(2);
 /// The time that a failing process gets to finish its traceback.
 const EXIT_WAIT: Duration = Duration::from_secs(1);
-/// The number of bytes that are kept of standard output and of standard error. A dump of all threads can be long.
+/// The number of trailing bytes of a node's standard output to keep for error reports. The limit for standard error
+/// is higher, to fit a long thread dump.
 const STDOUT_KEPT: usize = 16 << 10;
 const STDERR_KEPT: usize = 1 << 20;
 
 /// A line on a node's standard output.
 pub(super) struct Printed {
     pub node: NodeId,
-    /// Tells the lives of a node apart.
+    /// The process ID, which distinguishes the incarnations of a node.
     pub pid: u32,
     pub line: Result<Line, Defect>,
 }
@@ -44,13 +45,14 @@ pub(super) struct Launcher<'a> {
     lang: Lang,
     lines: SyncSender<Printed>,
     next_id: Rc<Cell<u64>>,
-    /// Dropped before the disks, to which a daemon may write.
+    /// Kills the nodes' orphaned daemon processes when dropped. It must be dropped before the data directories,
+    /// because a daemon may still be writing to them.
     _reaper: Reaper,
     pub disks: Disks,
 }
 
 impl<'a> Launcher<'a> {
-    /// Also returns the lines that all nodes will print.
+    /// Creates the launcher, and the channel that receives the output lines of all nodes.
     pub fn new(
         options: &'a Options,
         roster: Roster,
@@ -71,7 +73,7 @@ impl<'a> Launcher<'a> {
         ))
     }
 
-    /// The command line without its folders.
+    /// Returns the program's command line with the directories removed from its paths.
     pub fn name(&self) -> String {
         let words = self.options.program.iter().filter_map(|word| Path::new(word).file_name());
         words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
@@ -100,7 +102,7 @@ fn open_log(folder: &Path, node: &str) -> Result<(File, PathBuf), Failure> {
     Ok((opened.map_err(|error| unwritable(&path, &error))?, path))
 }
 
-/// Killed on drop.
+/// A node's process and its pipes. The process is killed when this value is dropped.
 pub(super) struct Process {
     pub group: Group,
     pub inbox: Inbox,
@@ -108,7 +110,7 @@ pub(super) struct Process {
     next_id: Rc<Cell<u64>>,
     stdout: Tail,
     stderr: Tail,
-    /// Disconnects when standard error has been read.
+    /// A channel that disconnects once standard error has been read to the end.
     log_end: Receiver<()>,
 }
 
@@ -129,7 +131,7 @@ impl Process {
         let mut log = Tee(child.stderr.take().expect("it is piped"), stderr.clone());
         let send = move |line| lines.send(Printed { node, pid, line }).is_ok();
         let (report, (logging, log_end)) = (send.clone(), channel());
-        // The pipes stay open after a defect, or the node would be reported for dying of SIGPIPE.
+        // Keep draining the pipes after a node misbehaves, or it would be reported as killed by SIGPIPE instead.
         thread::Builder::new().spawn(move || {
             if let Err(defect) = read_lines(&mut output, |line| send(Ok(line))) {
                 send(Err(defect));
@@ -157,13 +159,13 @@ impl Process {
         let _ = self.log_end.recv_timeout(EXIT_WAIT);
     }
 
-    /// Whether it has exited, and no child that shares its standard error is left.
+    /// Returns whether the process and all children that share its standard error have exited.
     pub fn has_exited(&mut self) -> bool {
         matches!(self.group.leader.try_wait(), Ok(Some(_)))
             && self.log_end.try_recv() == Err(TryRecvError::Disconnected)
     }
 
-    /// Kills the process. Each line of the result begins with a newline.
+    /// Kills the process and formats its last lines of output. Each line of the result starts with a newline.
     pub fn into_last_lines(self, lang: Lang) -> String {
         drop(self.group);
         let _ = self.log_end.recv_timeout(LOG_WAIT);

@@ -1,4 +1,5 @@
-//! Writes the recording. To stay within the limits of the format it leaves out messages and faults, never operations.
+//! Writes the recording of a run. To stay within the format's limits, it may omit messages and faults, but never
+//! client operations.
 
 use super::clients::Request;
 use super::network::{Fate, Link};
@@ -9,18 +10,18 @@ use crate::scenario::{DURATION_MAX, FAULTS_MAX};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
-/// Marks a recording as one that may be replaced.
+/// The title that identifies a recording from `quorate exec`, which a later run may overwrite.
 pub(super) const TITLE: &str = "quorate exec";
 const MESSAGES_MAX: usize = LINES_MAX / 2;
-/// Each takes two lines.
+/// The maximum number of client operations. Each takes two lines of the recording.
 pub(super) const OPERATIONS_MAX: u64 = LINES_MAX as u64 / 5;
 const FACTS_MAX: usize = 3;
 
 struct Line {
     at: Time,
-    /// A JSON object with the other fields.
+    /// The recorded event as a serialised JSON object, without its time and delivery outcome.
     fields: String,
-    /// That of a message, which a fault may still change.
+    /// For a message, its delivery outcome, which a fault may still change.
     fate: Option<Fate>,
 }
 
@@ -29,12 +30,13 @@ pub(super) struct Recorder {
     head: String,
     roster: Roster,
     lines: Vec<Line>,
-    /// The names of messages, each with its tone and the names of its facts.
+    /// The kinds of message seen so far, each with its name, its tone (such as `yes` or `no`) and the names of its
+    /// recorded fields.
     kinds: BTreeSet<(String, &'static str, Vec<String>)>,
     messages: usize,
     under_way: usize,
     faults: usize,
-    /// The number of events for which there was no room.
+    /// The number of events omitted because of the format's limits.
     pub left_out: u64,
 }
 
@@ -56,7 +58,7 @@ impl Recorder {
         self.operation(at, "invoke", request, value);
     }
 
-    /// `node` has answered, or else was asked.
+    /// Records the completion of a request. `node` is the node that replied or, without a reply, the request's target.
     pub fn complete(&mut self, at: Time, mut request: Request, node: NodeId, completion: Completion) {
         request.node = node;
         let (kind, value) = match completion {
@@ -106,7 +108,7 @@ impl Recorder {
         }
     }
 
-    /// Returns the place of the message for [`Self::arrive`], if there is room for it.
+    /// Records a sent message. Returns its index for [`Self::record_delivery`], or `None` if the message is omitted.
     pub fn send(&mut self, at: Time, (from, to): Link, body: &Value, fate: Fate) -> Option<usize> {
         if self.messages == MESSAGES_MAX || self.under_way == UNDER_WAY_MAX / 2 || at.0 >= DURATION_MAX.0 {
             self.left_out += 1;
@@ -129,7 +131,7 @@ impl Recorder {
         let (message, tone, facts) =
             (name(body["type"].as_str().unwrap_or_default()), tone(body), facts(body));
         let kind = (message.clone(), tone, facts.keys().cloned().collect());
-        // One code is kept for all further kinds.
+        // The last message code is reserved for all further kinds.
         if self.kinds.len() + 1 == CODES_MAX && !self.kinds.contains(&kind) {
             return json!({ "type": "send", "message": "other" });
         }
@@ -161,7 +163,7 @@ fn names(roster: Roster, nodes: NodeSet) -> Value {
     nodes.iter().map(|node| roster.name(node)).collect()
 }
 
-/// Makes any text a name that the format allows.
+/// Converts any text to a name that is valid in a recording.
 fn name(text: &str) -> String {
     let name: String =
         text.chars().filter(|c| !c.is_control() && !"{}".contains(*c)).take(NAME_MAX).collect();
@@ -185,7 +187,7 @@ fn tone(body: &Value) -> &'static str {
     }
 }
 
-/// The first numbers in a message.
+/// Returns the first few integer fields of a message body, other than its message IDs and term.
 fn facts(body: &Value) -> Map<String, Value> {
     let is_fact = |field: &str| field.is_ascii() && !["msg_id", "in_reply_to", "term"].contains(&field);
     let fields = body.as_object().into_iter().flatten().filter(|(field, _)| is_fact(field));

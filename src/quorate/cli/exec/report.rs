@@ -1,4 +1,4 @@
-//! The verdict on a run.
+//! Checks the history of a `quorate exec` run and prints the verdict.
 
 use super::Options;
 use super::conditions::Conditions;
@@ -14,20 +14,20 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
 
-/// What is left when the nodes have stopped.
+/// The results collected after the nodes have stopped.
 pub(super) struct Run {
-    /// `None` if the nodes never got ready.
+    /// The recording, or `None` if the nodes never finished initialising.
     pub recording: Option<String>,
     pub tally: Tally,
     pub workload: Workload,
     /// The number of faults that have begun.
     pub faults: usize,
-    /// The node that ended the run, the sentence about it, and its last lines.
+    /// The node whose misbehaviour aborted the run, the error message, and the node's last lines of output.
     pub defect: Option<(NodeId, String, String)>,
     pub warnings: Vec<String>,
 }
 
-/// How the operations ended.
+/// The number of client operations with each outcome.
 #[derive(Default)]
 pub(super) struct Tally {
     pub succeeded: u64,
@@ -47,7 +47,7 @@ impl Tally {
         }
     }
 
-    /// Why it means nothing if the history is linearizable.
+    /// Returns a message if so few operations succeeded that a linearizable history would prove nothing.
     fn vacuity(&self, lang: Lang) -> Option<String> {
         if self.succeeded == 0 {
             return Some(said!(
@@ -61,7 +61,7 @@ impl Tally {
     }
 }
 
-/// Why the run is no pass, with the causes that are likely.
+/// Explains why the run cannot count as a pass and lists likely causes, or returns `None` if it can.
 fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
     if let Some(mismatch) = run.workload.mismatch(lang) {
         return Some(mismatch);
@@ -75,7 +75,7 @@ fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
     if !run.tally.kinds.is_empty() {
         sentences.extend(run.workload.suspicion(lang));
     }
-    // A node that takes its number for an index fails only under the last name.
+    // A program that uses its node number as a zero-based index fails only on the last node.
     let may_lack_n0 = match &run.defect {
         Some((node, ..)) => node.index() + conditions.roster.first == conditions.roster.size,
         None => run.tally.succeeded == 0 && !run.tally.kinds.is_empty(),
@@ -112,13 +112,13 @@ pub(super) fn print(
     }
     let (mut answer, mut code) = check(recording, &name, lang)?;
     let mut void = vec!["assumed"];
-    // Where nothing was stored, a `read` may mean something else, and its answer convicts nobody.
+    // If nothing was stored, `read` may belong to a different workload, so its result does not prove a violation.
     if let Some(doubt) = doubt.filter(|_| code == 0 || !run.workload.has_stored) {
         let doubt = doubt.replace("\n  ", lang.marks().space);
         (answer["verdict"], answer["sentence"], code) = ("not decided".into(), doubt.into(), BAD_INPUT);
         void.extend(["stuck", "unordered", "longest_prefix", "failures"]);
     }
-    // Nothing is assumed, as all keys are known to be empty at first.
+    // Always remove `assumed`, because all keys are known to start empty.
     if let Some(fields) = answer.as_object_mut() {
         fields.retain(|name, _| !void.contains(&name.as_str()));
     }
@@ -143,7 +143,7 @@ pub(super) fn print(
     Ok(code)
 }
 
-/// The answer and the exit code of `quorate check`.
+/// Checks the recording for linearizability, and returns the same JSON and exit code as `quorate check`.
 fn check(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), Failure> {
     let history = history::read_with(recording.as_bytes(), &history::Options::default())
         .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;

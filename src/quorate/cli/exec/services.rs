@@ -1,4 +1,5 @@
-//! Maelstrom's services, as in its `doc/services.md`. Each store is as weak as its name allows.
+//! Implements Maelstrom's services, as described in its `doc/services.md`. Each store provides only the consistency
+//! that its name guarantees.
 
 use super::wire::{Address, NO_SUCH_KEY, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
 use crate::sim::{Force, Stream};
@@ -10,9 +11,9 @@ const SEQUENTIAL: &str = "seq-kv";
 const LAST_WRITE_WINS: &str = "lww-kv";
 const TIMESTAMPS: &str = "lin-tso";
 pub(super) const NAMES: [&str; 4] = ["lin-kv", SEQUENTIAL, LAST_WRITE_WINS, TIMESTAMPS];
-/// The most bytes of keys and values in all stores.
+/// The maximum total size of the keys and values in all stores.
 const BYTES_MAX: usize = 64 << 20;
-/// The most changes by which an answer of `seq-kv` is behind.
+/// The maximum number of updates by which a reply from `seq-kv` can be stale.
 const LAG_MAX: u64 = 32;
 /// The number of replicas of `lww-kv`.
 const REPLICAS: usize = 5;
@@ -20,7 +21,7 @@ const REPLICAS: usize = 5;
 /// The body of a reply, or the code and text of an error.
 type Reply = Result<Value, (u64, &'static str)>;
 
-/// A value of a key, as JSON. Of two versions, the greater wins.
+/// A timestamped value of a key, stored as JSON. In a conflict, the greater version wins.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Version {
     stamp: u64,
@@ -28,10 +29,11 @@ struct Version {
 }
 
 pub(super) struct Services {
-    /// By service and key: the one version in `lin-kv`, the recent ones in `seq-kv`, and each replica's in `lww-kv`.
+    /// The stored versions, by service and key. `lin-kv` keeps one version, `seq-kv` keeps the recent versions, and
+    /// `lww-kv` keeps one per replica.
     versions: BTreeMap<(&'static str, String), Vec<Version>>,
     bytes: usize,
-    /// The number of changes to `seq-kv`, and the number that each of its clients has seen.
+    /// The number of updates applied to the `seq-kv` store so far.
     changes: u64,
     seen: BTreeMap<Address, u64>,
     timestamps: u64,
@@ -45,7 +47,7 @@ impl Services {
         Self { versions, bytes: 0, changes: 0, seen, timestamps: 0, stream }
     }
 
-    /// The body of the reply.
+    /// Handles a request to a service, and returns the body of the reply.
     pub fn answer(&mut self, service: &'static str, client: Address, request: &Value) -> Value {
         let result = self.apply(service, client, request);
         let mut reply =
@@ -54,7 +56,7 @@ impl Services {
         reply
     }
 
-    /// A store in use that may return old values.
+    /// Returns the name of a store that is in use and may return stale values.
     pub fn weak_store(&self) -> Option<&'static str> {
         let mut used = self.versions.keys().map(|(service, _)| *service);
         used.find(|service| [SEQUENTIAL, LAST_WRITE_WINS].contains(service))
@@ -89,7 +91,8 @@ impl Services {
         reply
     }
 
-    /// A request that changes nothing in some state since its client's last takes place there; any other, now.
+    /// Applies a request with sequential consistency. It is first tried on a random state no older than the last
+    /// that the client saw. If it would change that state, it is applied to the latest state instead.
     fn sequential(&mut self, versions: &mut Vec<Version>, client: Address, request: &Value) -> Reply {
         let oldest = self.changes.saturating_sub(LAG_MAX);
         let place_at = |versions: &[Version], at: u64| versions.partition_point(|one| one.stamp <= at) - 1;
@@ -111,7 +114,8 @@ impl Services {
         reply
     }
 
-    /// One replica gossips to another, and any replica answers.
+    /// Applies a request with eventual consistency. One random replica gossips to another, and then a random
+    /// replica handles the request.
     fn eventual(&mut self, replicas: &mut [Version], request: &Value) -> Reply {
         let [from, to, asked] = [(); 3].map(|()| self.stream.below(REPLICAS as u64) as usize);
         replicas[to] = (&replicas[from]).max(&replicas[to]).clone();
@@ -121,7 +125,7 @@ impl Services {
 
 const UNKNOWN_TYPE: (u64, &str) = (NOT_SUPPORTED, "unknown request type");
 
-/// Carries out a request on one version of its key.
+/// Applies a Maelstrom `read`, `write` or `cas` request to one stored version of its key, and returns the reply.
 fn perform(version: &mut Version, request: &Value) -> Reply {
     let old = version.value.as_deref().and_then(|text| serde_json::from_str::<Value>(text).ok());
     let creates = old.is_none() && request["create_if_not_exists"] == true;

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 /// The number of lines of a stack that are shown next to its error message.
 const STACK_LINES: usize = 10;
-/// The most lines that an error message is assumed to have.
+/// The assumed maximum number of lines in an error message.
 const MESSAGE_LINES: usize = 20;
 /// The number of final tracebacks that are shown. The first is shown too, because it often causes the others.
 const LATEST: usize = 3;

@@ -11,14 +11,14 @@ pub(super) const NOT_SUPPORTED: u64 = 10;
 pub(super) const UNAVAILABLE: u64 = 11;
 pub(super) const NO_SUCH_KEY: u64 = 20;
 pub(super) const PRECONDITION_FAILED: u64 = 22;
-/// The errors that promise that an operation has no effect.
+/// The error codes which guarantee that an operation had no effect.
 const DEFINITE: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
 /// The nodes of the cluster, and their names.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Roster {
     pub size: usize,
-    /// The number in the name of the first node.
+    /// The number from which node names count: 0 for `n0`, or 1 for `n1`.
     pub first: usize,
 }
 
@@ -56,7 +56,7 @@ pub(super) fn init(node: NodeId, roster: Roster) -> String {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Address {
     Node(NodeId),
-    /// `c0`, which sends `init`.
+    /// The special Maelstrom client `c0`, which sends each node its `init` message.
     Init,
     Client(usize),
     Service(&'static str),
@@ -74,7 +74,8 @@ impl Address {
 }
 
 pub(super) struct Message {
-    /// Not always the node that printed it: a request that is passed on may keep its client here.
+    /// The sender's name. It is not always the node that printed the message, because a forwarded request may keep
+    /// its client's name.
     pub src: String,
     pub dest: Address,
     pub body: Value,
@@ -107,9 +108,9 @@ pub(super) enum Call {
     Cas(u32, u32),
 }
 
-/// The end of an operation, as in a history.
+/// The outcome of an operation, as recorded in a history.
 pub(super) enum Completion {
-    /// With the value, if it is a read that found one.
+    /// The operation succeeded. Holds the value that a read returned, or null.
     Ok(Value),
     Differs,
     Fail,
@@ -135,7 +136,7 @@ impl Call {
         body
     }
 
-    /// The meaning of a reply.
+    /// Interprets the body of a reply to this operation.
     pub fn completion(self, body: &Value) -> Result<Completion, Text> {
         match (self, body["type"].as_str().unwrap_or_default()) {
             (Self::Read, "read_ok") => {
@@ -158,7 +159,7 @@ impl Call {
     }
 }
 
-/// Some languages print 3 as `3.0`.
+/// Reads a non-negative integer. Accepts `3.0`, because some languages print 3 that way.
 pub(super) fn whole(value: &Value) -> Option<u64> {
     value
         .as_f64()
@@ -166,7 +167,8 @@ pub(super) fn whole(value: &Value) -> Option<u64> {
         .map(|number| number as u64)
 }
 
-/// Clients write whole numbers. Anything else becomes a text, which equals none of them.
+/// Normalises the result of a read. Clients write only integers, so any other non-null value becomes a string,
+/// which matches no write.
 fn found(value: &Value) -> Value {
     match whole(value) {
         Some(number) => number.into(),

@@ -1,23 +1,27 @@
-//! Tells a node of `lin-kv` from one that is written for another of Maelstrom's workloads.
+//! Detects a program that implements a Maelstrom workload other than `lin-kv`.
 //!
-//! Several of those have a `read` too, which means something else. Its answers must not count as wrong values.
+//! Several other workloads also have a `read` request, with a different meaning. Their replies must not be reported
+//! as wrong values.
 
 use super::wire::{Call, NOT_SUPPORTED, UNAVAILABLE, whole};
 use crate::model::{Lang, said};
 use serde_json::Value;
 
-/// What the answers so far show.
+/// Evidence from the replies so far about which workload the program implements.
 #[derive(Default)]
 pub(super) struct Workload {
-    /// Whether a change was confirmed, or a read has found a number other than that of a new counter.
+    /// Whether a write or compare-and-set was acknowledged, or a read returned a positive number, which a new
+    /// counter would not.
     pub has_stored: bool,
-    /// Whether a read was answered with the set of `broadcast` or `g-set`, before anything was stored.
+    /// Whether a read returned a list before anything was stored, as programs for Maelstrom's `broadcast` and
+    /// `g-set` workloads do.
     pub has_read_set: bool,
     /// Whether a write was refused as not supported.
     lacks_write: bool,
-    /// Whether a node has said that it cannot serve yet, so that it knows the request.
+    /// Whether a node replied that it is temporarily unavailable, which shows that it understands the request.
     was_unavailable: bool,
-    /// Whether a read has found 0, and whether one has found anything else.
+    /// Whether any read has returned 0. A program that only ever returns 0 may implement a counter rather than a
+    /// register.
     has_read_zero: bool,
     has_read_other: bool,
 }
@@ -43,7 +47,7 @@ impl Workload {
         }
     }
 
-    /// The sentence for nodes whose answers point to another workload.
+    /// Returns an error message if the replies indicate a different workload.
     pub fn mismatch(&self, lang: Lang) -> Option<String> {
         let sign = if self.has_read_set {
             said!(lang, "it replies to `read` with a list")
@@ -60,8 +64,8 @@ impl Workload {
         ))
     }
 
-    /// The sentence for nodes that have shown nothing of `lin-kv`, such as those that die of its first request,
-    /// or always read 0 as a new counter does.
+    /// Returns a hint if the nodes show no sign of implementing `lin-kv`, for example if they crash on the first
+    /// request, or always read 0 like a new counter.
     pub fn suspicion(&self, lang: Lang) -> Option<String> {
         (!self.has_stored && !self.was_unavailable || self.has_read_zero && !self.has_read_other).then(|| {
             said!(

@@ -1,4 +1,4 @@
-//! Runs `cargo xtask build` for a person who only wants the page: says how far it is, and why it has failed.
+//! Runs `cargo xtask build` to build the playground, showing only its progress and the cause of any failure.
 
 use super::{Effort, VARIABLE, is_in};
 use crate::cli::{Failure, complain};
@@ -11,14 +11,16 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The oldest Node that `xtask` accepts.
+/// The oldest major version of Node.js that `xtask` accepts.
 const NODE_OLDEST: u32 = 20;
-/// The time between two lines of progress. Pipes get them too, as a build of documentation shows them to a person.
+/// The interval between progress messages. They are printed to pipes too, because documentation builds pass them on
+/// to the user.
 const SAY_EVERY: Duration = Duration::from_secs(15);
-/// The most lines of the log that are given as a cause.
+/// The maximum number of log lines in each excerpt that explains a failed build.
 const CAUSE_LINES: usize = 12;
 
-/// Builds the page of a source into its `dist/`. `xtask` gets the wasm target and the other tools before it compiles.
+/// Builds the playground from `source` into its `dist/` folder. `xtask` first installs the wasm target and the
+/// other tools.
 pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Result<(), Failure> {
     check_programs(lang)?;
     let library = output("rustc", &["--print", "target-libdir", "--target", TARGET]);
@@ -60,7 +62,7 @@ pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Resu
     )))
 }
 
-/// Refuses at once if a program is missing that only a person can install.
+/// Fails early if a tool that the user must install is missing or too old.
 fn check_programs(lang: Lang) -> Result<(), Failure> {
     let version = |program| output(program, &["--version"]);
     let major = |text: String| text.trim_start_matches('v').split('.').next()?.parse::<u32>().ok();
@@ -128,7 +130,8 @@ fn step(log: &str) -> &str {
     named.unwrap_or("cargo")
 }
 
-/// The last command's first error, or else the last paragraph, in which `xtask` says what is missing.
+/// Extracts the cause of a failure from the build log: the last command's first error, if any, and the final
+/// paragraph, in which `xtask` says what is missing.
 fn cause(log: &str) -> Option<Vec<String>> {
     let lines = Vec::from_iter(log.trim_end().lines());
     let after = |is_mark: fn(&&str) -> bool| lines.iter().rposition(is_mark).map_or(0, |mark| mark + 1);

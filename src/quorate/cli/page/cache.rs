@@ -1,6 +1,6 @@
-//! The pages that a command without one has built, in the user's cache folder.
+//! Builds the playground in the user's cache folder, for binaries that do not embed it.
 //!
-//! They are built in a copy of the source, since Cargo's own checkout may be read-only, and is removed after a while.
+//! The build uses a copy of the source, because Cargo's own checkout may be read-only and is eventually deleted.
 
 use super::{Effort, VARIABLE, build, is_in};
 use crate::cli::{Failure, complain};
@@ -13,16 +13,17 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// What a build of the page reads. Whatever else a person keeps in a clone does not make the page stale.
+/// The files and folders that the playground build reads. Other files in a clone do not invalidate the cache.
 const INPUTS: &str = ".cargo .gitignore .npmrc Cargo.lock Cargo.toml LICENSE-APACHE LICENSE-MIT Trunk.toml benches \
                       examples index.html package-lock.json package.json src tests www xtask";
-/// The copy of the source.
+/// The cache subfolder that holds the copy of the source.
 const COPY: &str = "source";
 
-/// The contents of files, by their paths below a folder.
+/// File contents, keyed by relative path.
 type Files = BTreeMap<PathBuf, Vec<u8>>;
 
-/// The folder with a page of this source that is at least so good. It is built if there is none.
+/// Returns the folder with a cached playground for `source`, building it if necessary. An optimised build also
+/// satisfies a request for a quick build.
 pub(super) fn page(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
     let caches = choose_native_strategy().map_err(|_| {
         let sentence = said!(
@@ -82,14 +83,14 @@ fn kept_or_built(
     if let Some(page) = kept() {
         return Ok(page);
     }
-    // An interrupted build of the same source goes on.
+    // Keep the copy if the source is unchanged, so that an interrupted build resumes.
     if let Some(files) = files.as_ref().filter(|_| !is_current()) {
         renew(cache, files).map_err(unusable)?;
     }
     let page = cache.join(effort.name());
     build(&copy)?;
     remove(&page).and_then(|()| fs::rename(copy.join("dist"), &page)).map_err(unusable)?;
-    // These take gigabytes. If they stay, the page is none the worse.
+    // These folders take gigabytes. Failing to delete them is harmless.
     let _ = ["target", "node_modules", ".tools"].map(|folder| remove(&copy.join(folder)));
     Ok(page)
 }
@@ -98,18 +99,19 @@ fn is_source(folder: &Path) -> bool {
     folder.join("xtask").is_dir()
 }
 
-/// The files on which the page depends. The others only have to be there.
+/// Returns the source files whose contents affect the built playground, and therefore invalidate its cache. The
+/// other build inputs only need to exist.
 fn shown(files: &Files) -> impl Iterator<Item = (&PathBuf, &Vec<u8>)> {
     let is_beside =
         |name: &Path| ["benches", "examples", "tests"].iter().any(|folder| name.starts_with(folder));
     files.iter().filter(move |(name, _)| !is_beside(name) || name.starts_with("examples/published"))
 }
 
-/// Makes these files the copy, and forgets all that was built of others.
+/// Clears the cache, including earlier builds, and writes `files` as the new copy of the source.
 fn renew(cache: &Path, files: &Files) -> io::Result<()> {
     let copy = cache.join(COPY);
     remove(cache)?;
-    // Only a whole copy gets its name. Unlike `fs::copy`, this leaves it writable.
+    // Rename the copy into place only once it is complete. Unlike `fs::copy`, `fs::write` leaves the files writable.
     let partial = copy.with_extension("partial");
     for (name, bytes) in files {
         let file = partial.join(name);
@@ -119,13 +121,13 @@ fn renew(cache: &Path, files: &Files) -> io::Result<()> {
     fs::rename(partial, copy)
 }
 
-/// The [`INPUTS`] in a source, without what it ignores.
+/// Reads the [`BUILD_INPUTS`] in `source`, skipping files that git ignores.
 fn inputs(source: &Path) -> io::Result<Files> {
     let mut walk = ignore::WalkBuilder::new(source);
     walk.standard_filters(false).git_ignore(true).require_git(false);
     walk.filter_entry(|entry| match entry.depth() {
         1 => INPUTS.split_whitespace().any(|name| entry.file_name() == name),
-        // Benchmarks and examples are also built on their own.
+        // Benchmarks and examples can be built separately, so they may have their own build folders.
         _ => entry.file_name() != "target" && entry.file_name() != "node_modules",
     });
     let mut files = Files::new();

@@ -1,4 +1,4 @@
-//! The built page, from wherever this command has it.
+//! Loads the playground's files from a configured folder, an embedded archive or a local build.
 
 mod build;
 mod cache;
@@ -12,25 +12,26 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// Names a folder with a built page, which is used in place of any other.
+/// The environment variable that points to a built playground. It overrides all other sources.
 pub(super) const VARIABLE: &str = "QUORATE_PAGE";
-/// The source from which this command was built. It may be gone, or on another machine.
+/// The source folder from which this binary was built. It may have been deleted, or be on another machine.
 pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
 pub(super) const INDEX: &str = "index.html";
-/// The whole page in one file.
+/// The self-contained, single-file version of the playground.
 const ONE_FILE: &str = "quorate.html";
-/// The files by which a folder is known to have the page.
+/// The files whose presence shows that a folder contains a built playground.
 const SIGNS: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
 
-/// The file that `cargo xtask build --quick` adds.
+/// The name of the file that `cargo xtask build --quick` adds to its output to mark the playground build as
+/// unoptimised.
 const QUICK: &str = "quick.txt";
 
-/// How good a page has to be, if the command has to build it.
+/// The optimisation level to use if the playground has to be built.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Effort {
-    /// Large and slower, but soon there: for this machine.
+    /// Builds quickly, but the result is larger and slower. Suitable for local use.
     Quick,
-    /// Small and fast: for others to download.
+    /// Builds slowly, but the result is small and fast. Suitable for publishing.
     Optimised,
 }
 
@@ -45,16 +46,16 @@ impl Effort {
     }
 }
 
-/// The files of the page, by their paths with `/`. The book is not among them.
+/// The files of the playground, keyed by `/`-separated path. The book is not included.
 pub(super) struct Page(pub BTreeMap<String, Vec<u8>>);
 
-/// Whether a folder has the page.
 pub(super) fn is_in(folder: &Path) -> bool {
     SIGNS.iter().all(|name| folder.join(name).is_file())
 }
 
 impl Page {
-    /// The page that [`VARIABLE`] names, or else the `carried` one, or else that of the source, which is built once.
+    /// Loads the playground from the folder in [`VARIABLE`], from `embedded_page`, or from a cached build of the
+    /// source, in that order of preference.
     pub fn find(carried: Option<&[u8]>, effort: Effort, lang: Lang) -> Result<Self, Failure> {
         let mut page = Self(BTreeMap::new());
         let read = match (env::var_os(VARIABLE).filter(|folder| !folder.is_empty()), carried) {
@@ -82,7 +83,7 @@ impl Page {
         Ok(page)
     }
 
-    /// Replaces a text in the HTML of the page.
+    /// Replaces the first occurrence of `old` in `index.html`.
     pub fn edit(&mut self, old: &str, new: &str) {
         if let Some(index) = self.0.get_mut(INDEX) {
             *index = String::from_utf8_lossy(index).replacen(old, new, 1).into_bytes();
@@ -117,7 +118,8 @@ impl Page {
         self.unpack_one_file()
     }
 
-    /// Unpacks the files in [`ONE_FILE`], as an archive does not have them twice. `xtask/publish.mjs` packs them.
+    /// Extracts the files embedded in [`SINGLE_FILE_PAGE`], which the archive does not store separately.
+    /// `xtask/publish.mjs` packs them.
     fn unpack_one_file(&mut self) -> io::Result<()> {
         let Some(page) = self.0.get(ONE_FILE) else { return Ok(()) };
         let page = String::from_utf8_lossy(page);
@@ -133,7 +135,8 @@ impl Page {
     }
 }
 
-/// The folder with the page of a source: a clone's own, or else that in the cache.
+/// Returns the folder with the playground built from `source`. This is its `dist/` if that is suitable, and
+/// otherwise the cache.
 fn built(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
     let dist = source.join("dist");
     let is_good = is_in(&dist) && (effort == Effort::Quick || !dist.join(QUICK).exists());

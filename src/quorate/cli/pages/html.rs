@@ -1,15 +1,15 @@
-//! Finds runs in HTML: `<quorate-run>`, blocks of code, frames and links.
+//! Finds embedded runs in HTML: `<quorate-run>` elements, code blocks, iframes and links.
 
 use super::{Attribute, Run, Source, Text, linked};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
-/// The element that shows a run.
+/// The tag name of the custom element that embeds a run.
 const ELEMENT: &[u8] = b"quorate-run";
 /// Elements whose contents Python-Markdown leaves as they are.
 const WHOLE: [&[u8]; 6] = [b"article", b"center", b"details", b"div", b"figure", b"section"];
 
-/// The runs in a page. `markup` is the part of the page that is HTML, with every letter at its original
-/// position.
+/// Finds the runs embedded in `page`. `markup` is the page with everything but its HTML blanked out, so that byte
+/// offsets are the same.
 pub(super) fn runs(page: &str, markup: &str) -> Vec<Run> {
     let mut emitter = DefaultEmitter::new_with_span();
     emitter.naively_switch_states(true);
@@ -36,20 +36,19 @@ struct Reader<'a> {
     element: Option<Element>,
     /// The block of code being read.
     block: Option<Block>,
-    /// The attributes of a `<pre>` that has just begun, which apply to a block in it.
+    /// The attributes of a just-opened `<pre>`, which apply to the code block inside it.
     outer: Vec<Attribute>,
-    /// The number of open elements of [`WHOLE`].
+    /// The number of currently open [`RAW_HTML_BLOCK_TAGS`] elements.
     whole: usize,
 }
 
 /// A `<quorate-run>` being read.
 struct Element {
-    /// The index of its run.
     run: usize,
     script: Script,
 }
 
-/// The state of the first script in the element, which contains the document.
+/// The parsing state of the element's first `<script>`, which contains the scenario.
 #[derive(PartialEq, Eq)]
 enum Script {
     None,
@@ -61,9 +60,10 @@ enum Script {
 struct Block {
     place: usize,
     name: Vec<u8>,
-    /// The number of open elements with its name.
+    /// The number of open elements with the same tag name as the block.
     depth: usize,
-    /// The inner `<pre>` or `<code>` that contains the text, and whether it has ended.
+    /// The tag name of the nested `<pre>` or `<code>` element that holds the block's text, and whether its end tag
+    /// has been seen.
     inner: Option<(Vec<u8>, bool)>,
     text: Text,
     attributes: Vec<Attribute>,
@@ -91,7 +91,7 @@ impl Reader<'_> {
                     let before = self.page[..tag.span.start].rsplit('\n').next().unwrap_or_default();
                     self.runs[element.run].is_torn =
                         self.whole == 0 && before.len() < 4 && before.trim().is_empty();
-                    // A document at an address takes precedence.
+                    // A `src` attribute takes precedence over an inline scenario.
                     if let Source::Written(text) = &mut self.runs[element.run].source {
                         *text = Text::default();
                     }
@@ -107,7 +107,7 @@ impl Reader<'_> {
         self.start_block(tag, &get("class").unwrap_or_default());
     }
 
-    /// Begins a block of code. Like `embed.js`, it accepts the class of the language on any element.
+    /// Starts a code block if the tag has one of the language classes that `embed.js` accepts.
     fn start_block(&mut self, tag: &StartTag<usize>, classes: &str) {
         let name = tag.name.as_slice();
         let options = || {
@@ -180,7 +180,7 @@ fn attributes(tag: &StartTag<usize>) -> impl Iterator<Item = Attribute> {
     })
 }
 
-/// The run of a `<quorate-run>`, from its attributes.
+/// Builds a run from the attributes of a `<quorate-run>` tag.
 fn run(tag: &StartTag<usize>, file: Option<String>) -> Run {
     let attributes: Vec<Attribute> = attributes(tag).collect();
     let mut written = Text::default();
@@ -191,7 +191,8 @@ fn run(tag: &StartTag<usize>, file: Option<String>) -> Run {
     Run { attributes, ..Run::new(tag.span.start, source) }
 }
 
-/// Adds a text with its entities decoded; each becomes a part of its own.
+/// Appends `text` with its HTML entities decoded. Each entity becomes a separate segment, so that source offsets
+/// stay correct.
 fn push_decoded(into: &mut Text, text: &str, mut place: usize) {
     for part in text.split_inclusive(';') {
         let (plain, entity) = part.split_at(part.find('&').unwrap_or(part.len()));

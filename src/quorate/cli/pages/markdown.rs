@@ -4,20 +4,20 @@ use super::{Attribute, Run, Source, Text, html, linked, nesting, rst};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::ops::Range;
 
-/// The language of blocks that contain a run.
+/// The language tag that marks a fenced Markdown code block as an embedded simulation run.
 const LANGUAGE: &str = "quorate";
 const QUOTES: [char; 2] = ['"', '\''];
 
-/// The MyST directives whose contents are shown as they are, by the beginnings of their names.
+/// The name prefixes of MyST directives whose contents are displayed literally.
 const LITERAL: [&str; 6] = ["code", "sourcecode", "literalinclude", "math", "mermaid", "raw"];
-/// The greatest depth of directives in each other. One that lies deeper is refused as a run.
+/// The maximum nesting depth of directives. A deeper directive is reported as an invalid run.
 const DEPTH_MAX: usize = 32;
 
 pub(super) fn runs(page: &str) -> Vec<Run> {
     nested(page, false, 0)
 }
 
-/// The runs of a page, or of the contents of a directive at this depth.
+/// Finds the runs in a page, or in the body of a directive nested `depth` levels deep.
 pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
     let text = nesting::flattened(page, is_mdx);
     // The page with its code blanked out, as HTML inside code does not count.
@@ -63,20 +63,21 @@ pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
     runs
 }
 
-/// The runs of the addresses that begin in a stretch of prose. GitHub and most site builders make links of them.
+/// Finds the runs in bare URLs that start within the `prose` range. GitHub and most site generators turn such URLs
+/// into links.
 fn bare_links(page: &str, prose: Range<usize>) -> impl Iterator<Item = Run> {
     let starts = page.get(prose.clone()).unwrap_or_default().match_indices("http");
     starts.filter_map(move |(start, _)| {
         let (before, rest) = page.split_at(prose.start + start);
         let address = rest.split(|c: char| c.is_whitespace() || "<|".contains(c)).next()?;
         let address = address.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '*', '。']);
-        // In quotes, it is an attribute of an element.
+        // A quoted URL is an HTML attribute, not a bare link.
         linked(address, before.len())
             .filter(|_| address.contains("://") && !before.ends_with(['"', '\'', '=']))
     })
 }
 
-/// The language within a fence that becomes part of the page.
+/// The markup language of a fenced block that is rendered as part of the page rather than as code.
 enum Contents {
     Markdown,
     Html,
@@ -84,7 +85,7 @@ enum Contents {
 }
 
 impl Contents {
-    /// The contents by the text after the fence, such as `{note}`; `None` for code.
+    /// Determines the markup language from a fence's info string, such as `{note}`. Returns `None` for code.
     fn of(info: &str) -> Option<Self> {
         if info.trim() == "mdx-code-block" {
             return Some(Self::Markdown);
@@ -113,7 +114,8 @@ impl Contents {
     }
 }
 
-/// The words after a fence. A quoted value may contain anything but its quote, and a bare list may contain commas.
+/// Splits a fence's info string into words. A quoted value may contain anything but its quote character, and an
+/// unquoted list may contain commas.
 fn words(info: &str) -> Vec<&str> {
     let is_gap = |c: char| c.is_whitespace() || "{}".contains(c);
     let is_separator = |c: char| is_gap(c) || c == ',';
@@ -147,17 +149,18 @@ fn unquoted(value: &str) -> &str {
     QUOTES.into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(value)
 }
 
-/// A block of code with a run, being read.
+/// A fenced code block that embeds a run, while it is being parsed.
 struct Block {
     run: Run,
     text: Text,
-    /// The name of a MyST directive, which may have options before its text.
+    /// If the block is a MyST directive, its argument, which may name a scenario. A directive may have options
+    /// before its body.
     directive: Option<String>,
 }
 
 impl Block {
-    /// Begins a block by the text after its fence: `quorate`, `quorate at=1200`, `{ .quorate at=1200 }`,
-    /// `{quorate}` or `{code-block} quorate`. `None` if it is in another language.
+    /// Starts a block whose info string has a form such as `quorate`, `quorate at=1200`, `{ .quorate at=1200 }`,
+    /// `{quorate}` or `{code-block} quorate`. Returns `None` for other languages.
     fn begin(info: &str, place: usize) -> Option<Self> {
         let mut words = words(info).into_iter();
         let is_directive = info.strip_prefix('{').is_some_and(|name| name.starts_with(char::is_alphabetic));

@@ -1,7 +1,7 @@
 //! Finds the runs that a documentation page shows, with their positions in the file.
 //!
-//! These are the same as those found by `www/embed.js`, and links that open a run: blocks of code in the
-//! language `quorate`, `<quorate-run>`, frames and links.
+//! This module finds the same runs as `www/embed.js` (`quorate` code blocks and `<quorate-run>` elements), as well
+//! as iframes and links that open a run.
 
 mod html;
 mod markdown;
@@ -13,15 +13,15 @@ mod rst;
 use percent_encoding::percent_decode_str;
 use std::path::Path;
 
-/// A run that a page shows.
+/// A run that a documentation page embeds or links to.
 #[derive(Debug)]
 pub(crate) struct Run {
-    /// Its position in the page, in bytes.
+    /// The run's byte offset in the page.
     pub(crate) place: usize,
     pub(crate) source: Source,
-    /// Options for showing it: `at`, `open`, `edits`….
+    /// The display options, such as `at`, `open` and `edits`.
     pub(crate) attributes: Vec<Attribute>,
-    /// Whether Python-Markdown, and so MkDocs, would move the document out of the element.
+    /// Whether Python-Markdown, which MkDocs uses, would move the scenario's `<script>` out of the element.
     pub(crate) is_torn: bool,
 }
 
@@ -30,7 +30,7 @@ impl Run {
         Self { place, source, attributes: Vec::new(), is_torn: false }
     }
 
-    /// The same run, found in a part of the page.
+    /// Converts the run's offsets from positions in `part` to positions in the enclosing page.
     fn within(mut self, part: &Text) -> Self {
         self.place = part.place(self.place);
         self.attributes.iter_mut().for_each(|attribute| attribute.place = part.place(attribute.place));
@@ -49,11 +49,11 @@ impl Run {
 /// The source of a run's scenario.
 #[derive(Debug)]
 pub(crate) enum Source {
-    /// A gallery name or a document, written in the page.
+    /// A gallery name or a JSON scenario written directly in the page.
     Written(Text),
-    /// The address of a document.
+    /// The URL of a scenario file.
     File(String),
-    /// The part of an address after its `#`.
+    /// The fragment of a link, after its `#`.
     Link(String),
 }
 
@@ -61,15 +61,15 @@ pub(crate) enum Source {
 pub(crate) struct Attribute {
     pub(crate) name: String,
     pub(crate) value: String,
-    /// Its position in the page, in bytes.
+    /// The attribute's byte offset in the page.
     pub(crate) place: usize,
 }
 
-/// A text as readers see it, with the positions of its parts in the file.
+/// Text extracted from a page, with a map back to its offsets in the file.
 #[derive(Debug, Default)]
 pub(crate) struct Text {
     pub(crate) text: String,
-    /// The start of each part, in the text and in the page.
+    /// The start of each segment, as (offset in the text, offset in the page).
     parts: Vec<(usize, usize)>,
 }
 
@@ -87,7 +87,7 @@ impl Text {
         self.text.push_str(part);
     }
 
-    /// The position in the page of a byte of the text.
+    /// Maps a byte offset in the text to its offset in the page.
     pub(crate) fn place(&self, byte: usize) -> usize {
         let part = self.parts.iter().rfind(|(start, _)| *start <= byte);
         part.map_or(0, |(start, place)| place + byte - start)
@@ -106,7 +106,7 @@ pub(crate) enum Format {
 }
 
 impl Format {
-    /// The format of a file, by its name; `None` if it is not a page.
+    /// Determines the format from a file's extension, or returns `None` if the file is not a page.
     pub(crate) fn of(file: &Path) -> Option<Self> {
         match file.extension()?.to_str()?.to_lowercase().as_str() {
             "md" | "markdown" | "myst" | "qmd" | "rmd" => Some(Self::Markdown),
@@ -118,7 +118,7 @@ impl Format {
         }
     }
 
-    /// The runs of a page, in order. Only a notebook can be invalid.
+    /// Finds the runs in a page, in order of appearance. Fails only for a notebook that cannot be parsed.
     pub(crate) fn runs(self, page: &str) -> serde_json::Result<Vec<Run>> {
         let mut runs = match self {
             Self::Markdown => markdown::runs(page),
@@ -132,7 +132,7 @@ impl Format {
     }
 }
 
-/// The run that an address opens: a frame with `?embed`, or a link to a scenario. `None` for other addresses.
+/// Returns the run that a URL opens, if it has `?embed` or links to a scenario.
 fn linked(address: &str, place: usize) -> Option<Run> {
     let (before, fragment) = address.split_once('#')?;
     let query = before.split_once('?').map_or("", |(_, query)| query);
@@ -153,7 +153,7 @@ fn linked(address: &str, place: usize) -> Option<Run> {
     })
 }
 
-/// The fields of a query or a fragment, with their values.
+/// Splits a URL's query or fragment into (name, value) pairs.
 fn fields(text: &str) -> impl Iterator<Item = (&str, &str)> {
     text.split('&').map(|field| field.split_once('=').unwrap_or((field, "")))
 }

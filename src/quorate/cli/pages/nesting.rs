@@ -1,15 +1,16 @@
 //! Rewrites the containers of MkDocs, MyST and MDX, so that a CommonMark parser finds the blocks in them.
 //!
-//! Every line keeps its length, and all but fences keep the positions of their letters.
+//! Every line keeps its length, and characters outside fence lines keep their offsets.
 
-/// The beginnings of HTML in which a fence is only text.
+/// The prefixes of HTML constructs in which a code fence is only literal text.
 const LITERAL: [&str; 5] = ["<!", "<pre", "<script", "<style", "<textarea"];
 
-/// The page as CommonMark. In MDX, as in the components that a Markdown page may have, indentation means nothing.
+/// Rewrites a page as plain CommonMark. Indentation has no meaning in MDX, or inside the components of a Markdown page.
 pub(super) fn flattened(page: &str, is_mdx: bool) -> String {
     let mut flat: Vec<String> = Vec::new();
     let (mut open, mut components) = (None::<Fence>, 0_usize);
-    // The lines that begin with a tag since the last blank line: they would make a fence part of their HTML.
+    // The lines since the last blank line that start with a tag. CommonMark would treat a following fence as part
+    // of their HTML.
     let mut tags: Vec<(usize, usize)> = Vec::new();
     for line in page.split_inclusive('\n') {
         let text = line.trim_start_matches([' ', '\t']);
@@ -41,7 +42,7 @@ pub(super) fn flattened(page: &str, is_mdx: bool) -> String {
     flat.concat()
 }
 
-/// The number of components, such as `<Tabs>`, that begin in a line of tags.
+/// Counts the components, such as `<Tabs>`, that are opened in a line that starts with a tag.
 fn opened(line: &str) -> usize {
     let tags = line.strip_prefix('<').into_iter().flat_map(|tags| tags.split('<'));
     tags.filter(|tag| tag.starts_with(|first: char| first.is_ascii_uppercase()) && !tag.contains("/>"))
@@ -69,7 +70,7 @@ fn as_list(line: &str) -> String {
     }
 }
 
-/// A line without its indentation and the markers of lists and quotations.
+/// Strips a line's indentation and its list and blockquote markers.
 fn unmarked(line: &str) -> &str {
     line.trim_start_matches(|c: char| " \t>-*+.)".contains(c) || c.is_ascii_digit())
 }
@@ -78,7 +79,7 @@ fn unmarked(line: &str) -> &str {
 struct Fence {
     sign: char,
     length: usize,
-    /// Whether its indentation is moved to the end of its line.
+    /// Whether the fence's indentation is moved to the end of its line, which preserves the line's length.
     is_moved: bool,
 }
 
@@ -87,11 +88,11 @@ impl Fence {
         let text = unmarked(line);
         let sign = text.chars().next().filter(|sign| "`~:".contains(*sign))?;
         let info = text.trim_start_matches(sign);
-        // MyST's other fences of colons are no obstacle: they are prose, like their contents.
+        // Other MyST colon fences need no rewriting, because they and their contents parse as prose.
         let is_code =
             sign != ':' || ["{quorate", "{code", "{eval-rst"].iter().any(|name| info.starts_with(name));
         let length = text.len() - info.len();
-        // CommonMark finds a fence in a list or a quotation by itself, unless these are indented like code.
+        // CommonMark already recognises a fence in a list or blockquote, unless that is indented like code.
         let is_marked = line.trim_start_matches([' ', '\t']).len() > text.len();
         let is_moved = may_move && (!is_marked || line.starts_with("    ") || line.starts_with('\t'));
         (length >= 3 && is_code && !info.contains('`')).then_some(Self { sign, length, is_moved })
@@ -102,7 +103,7 @@ impl Fence {
         text.len() >= self.length && text.chars().all(|letter| letter == self.sign)
     }
 
-    /// A line that begins or ends this block, as CommonMark writes it.
+    /// Rewrites this block's opening or closing line in CommonMark syntax.
     fn written(&self, line: &str) -> String {
         let line = match line.find(':').filter(|_| self.sign == ':') {
             Some(start) => {

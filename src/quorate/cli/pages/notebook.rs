@@ -1,4 +1,4 @@
-//! Finds runs in Jupyter notebooks: in cells of Markdown and of HTML, and in what other cells have put out.
+//! Finds embedded runs in the Markdown cells, HTML cells and cell outputs of a Jupyter notebook.
 
 use super::{Run, Text, html, markdown};
 use serde::Deserialize;
@@ -22,7 +22,7 @@ struct Cell<'a> {
 
 #[derive(Deserialize)]
 struct Output<'a> {
-    /// The output in several formats, by their names.
+    /// The representations of the output, keyed by MIME type.
     #[serde(borrow, default)]
     data: BTreeMap<String, &'a RawValue>,
 }
@@ -53,7 +53,7 @@ pub(super) fn runs(page: &str) -> serde_json::Result<Vec<Run>> {
     Ok(runs)
 }
 
-/// A text that is stored as a string, or as one string for each line.
+/// Decodes notebook text, which is stored either as one string or as an array of lines.
 fn text(page: &str, value: &RawValue) -> Text {
     let lines = serde_json::from_str::<Vec<&RawValue>>(value.get()).unwrap_or_else(|_| vec![value]);
     let mut text = Text::default();

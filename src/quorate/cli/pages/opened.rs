@@ -1,4 +1,4 @@
-//! Opens the runs of a page, or says why they cannot be opened.
+//! Loads the scenario of a run embedded in a page, and validates its attributes.
 
 use super::{Attribute, Run, Source, Text};
 use crate::cli::source;
@@ -13,7 +13,7 @@ use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 
-/// Attributes that take one of several values, with these values.
+/// The attributes that have a fixed set of valid values, with those values.
 const CHOICES: [(&str, &[&str]); 5] = [
     ("open", &["watch", "workbench", "present", "stage", "lanes", "split", "sequence", "quorums"]),
     ("view", &["split", "stage", "lanes", "sequence", "quorums"]),
@@ -22,7 +22,7 @@ const CHOICES: [(&str, &[&str]); 5] = [
     ("theme", &["host", "light", "dark", "auto"]),
 ];
 
-/// The scenario of a live run that names none.
+/// The name of the gallery scenario to use when an embedded run has the `live` attribute but specifies no scenario.
 const DEFAULT_SANDBOX: &str = "raft/sandbox";
 
 /// The boolean attribute with this name, unless it is absent or turned off.
@@ -34,13 +34,14 @@ fn is_live(attributes: &[Attribute]) -> bool {
     flag(attributes, "live").is_some()
 }
 
-/// An error in a run, with its position in the page.
+/// An error in an embedded run, with its byte offset in the page.
 pub(crate) struct Wrong {
     pub(crate) place: usize,
     pub(crate) why: String,
 }
 
-/// The scenario of a run; `None` if it cannot be read from here.
+/// Loads the scenario of an embedded run. Returns `None` if it is not available locally, for example because it is
+/// at a remote URL.
 pub(crate) fn scenario(run: &Run, page: &Path, lang: Lang) -> Result<Option<Scenario>, Wrong> {
     let wrong = |refusal: &Refusal| Wrong { place: run.place, why: refusal.sentence(lang) };
     match &run.source {
@@ -81,9 +82,9 @@ fn named(name: &str) -> Result<Scenario, Refusal> {
     }
 }
 
-/// The file behind an address in a page; `None` if there is none. Many hosts serve `guide.md` as `guide/`, so
-/// relative addresses may start there. An address that begins with `/` starts at the site's root, which is
-/// one of the folders above the page.
+/// Resolves a URL in a page to an existing local file. Many hosts serve `guide.md` as `guide/`, so relative URLs
+/// are also tried from there. A URL that starts with `/` is tried from each ancestor folder of the page, because
+/// any of them may be the site's root.
 fn beside(page: &Path, address: &str) -> Option<PathBuf> {
     let address = address.split(['?', '#']).next().unwrap_or_default();
     let address = percent_decode_str(address).decode_utf8_lossy();
@@ -108,7 +109,7 @@ fn plain(path: &Path) -> PathBuf {
     plain
 }
 
-/// Why a text is not a scenario, with the position in the page.
+/// Converts a scenario parsing error to an error with a position in the page.
 pub(crate) fn explained(text: &Text, refusal: &Refusal, lang: Lang) -> Wrong {
     let json = &*crate::scenario::unfenced(&text.text);
     let broken = if json.len() <= DOCUMENT_MAX { serde_json::from_str::<Value>(json).err() } else { None };
@@ -144,7 +145,8 @@ pub(crate) fn place_in(json: &str, field: &str) -> usize {
     value.as_ptr().addr() - json.as_ptr().addr()
 }
 
-/// The figure of a run with the attribute `vary`, or why it is invalid.
+/// Builds the interactive figure for a run with the `vary` attribute, or returns `None` if the run is not a figure.
+/// Invalid figure attributes give an error.
 pub(crate) fn figure(
     attributes: &[Attribute],
     scenario: &Scenario,
@@ -165,7 +167,7 @@ pub(crate) fn figure(
     Some(figure.map_err(|why| Wrong { place: vary.place, why: why.get(lang).to_owned() }))
 }
 
-/// The attributes with invalid values, each with its refusal.
+/// Returns the attributes that have invalid values, each with its error.
 pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> Vec<(&'a Attribute, Refusal)> {
     let expected = |Attribute { name, value, .. }: &Attribute| {
         let one_of = |values: &[&str]| {

@@ -1,8 +1,8 @@
-//! Finds runs in reStructuredText: the directive `quorate`, blocks of code, links, and raw HTML.
+//! Finds the scenarios embedded in a reStructuredText page, in `quorate` directives, code blocks, links and raw HTML.
 
 use super::{Attribute, Run, Source, Text, html, linked};
 
-/// How the indented text below a line is read, if not as reStructuredText.
+/// The kind of an indented block whose contents are not reStructuredText.
 enum Literal {
     Run,
     Directive,
@@ -50,7 +50,8 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
     runs
 }
 
-/// The run of `.. quorate::`, from all that follows these words at `place`: a name or a document, and options.
+/// Parses a `.. quorate::` directive. `rest` is the text after the marker, starting at `offset`. It holds a gallery
+/// name or a JSON scenario, and options.
 fn directive(start: usize, rest: &str, mut place: usize) -> Run {
     let (mut text, mut file, mut attributes) = (Text::default(), None, Vec::new());
     for line in rest.split_inclusive('\n') {
@@ -78,7 +79,7 @@ impl Literal {
             return text.ends_with("::").then_some(Self::Other);
         };
         let Some((name, argument)) = explicit.split_once("::") else {
-            // Below a target or a footnote there is text; all else is a comment.
+            // A link target or footnote is followed by ordinary text. Any other `..` block is a comment.
             return (!explicit.starts_with(['_', '['])).then_some(Self::Other);
         };
         match (name, argument.trim()) {
@@ -91,7 +92,7 @@ impl Literal {
     }
 }
 
-/// The lines at the beginning of `rest` that are indented further than this.
+/// Returns the leading lines of `rest` that are indented by more than `outer` bytes.
 fn body(rest: &str, outer: usize) -> &str {
     let mut place = 0;
     let mut end = 0;

@@ -1,6 +1,6 @@
-//! Draws the messages of a scene. Each is an arrow, and a dot that travels along it; equal ones share a label, which
-//! stays in its place. The message that has caused the moment stands out.
-//! Heartbeats, and messages in a crowd, are only dots.
+//! Draws the messages of a scene. Each message is an arrow with a dot moving along it, and identical messages share
+//! one stationary label. The message that caused the current event is highlighted. Heartbeats are drawn only as
+//! dots, as are other messages when there are too many.
 
 use super::parts::{chip_size, head, rect};
 use super::room::{LINE, Placement, Request, Room};
@@ -15,47 +15,48 @@ use crate::view::scene::wording::{NOTHING, Wording};
 use crate::view::scene::{Scene, aside::Aside};
 use crate::view::{Curve, Ink, ink, share};
 
-/// The most messages that are drawn as arrows, and the most labels.
+/// The maximum number of messages that are drawn as arrows.
 const ARROWS_MAX: usize = 24;
 const LABELS_MAX: usize = 9;
-/// Among so many first labels, that of a message which the sentence is about may stand further from its arrow.
+/// Only the first this many message labels may be placed far from their arrows, and only if the caption refers to
+/// their messages.
 const NAMED_MAX: usize = 3;
-/// The most arrows in a story while two quorums miss each other, which is then what matters.
+/// The maximum number of arrows in a story while two quorums are disjoint, so that the quorums stay prominent.
 const BESIDE_GAP_MAX: usize = 4;
-/// About the most dots; more would only cover each other.
+/// The approximate maximum number of in-flight messages drawn as dots. Any more would only cover each other.
 const DOTS_MAX: usize = 3_000;
-/// The distance of an arrow from the line between its ends, so that the two directions of a link are apart.
+/// The sideways offset of an arrow from the line between its nodes, which separates the two directions of a link.
 const OFFSET: f64 = 7.0;
-/// The share of an arrow that should be seen between labels.
+/// The fraction of an arrow that should remain visible between labels.
 const SEEN_MIN: f64 = 0.55;
-/// The share of its way at which a lost message ends.
+/// The fraction of its path after which a lost message's arrow ends.
 const LOST_AT: f64 = 2.0 / 3.0;
-/// Messages of clients usually take no time. A request is drawn on its way for this long before it is made, and an
-/// answer for this long after it has come; the answer stays a few times as long.
+/// Client messages usually have no delay, so a request is animated for this long before it is made, and a reply for
+/// this long after it arrives. The reply stays visible for a few times as long.
 const ERRAND: Span = Span::ms(6);
 const ANSWER_STAYS: u64 = 4;
-/// The most records in which messages are looked for that have just arrived, or were dropped.
+/// The number of recent trace records to search for messages that have just arrived or been dropped.
 const RECORDS_BACK: usize = 64;
 
-/// A message as it is drawn.
+/// A message's arrow and label in the cluster diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::draw) struct Arrow {
     pub curve: Curve,
     pub ink: Ink,
     text: String,
     label: Option<Placement>,
-    /// The pieces of the curve that cross no text, as ranges of its parameter.
+    /// The parts of the arrow that cross no text, as (start, end) fractions of its curve.
     pieces: Vec<(f64, f64)>,
     font: f64,
     is_answer: bool,
     is_lost: bool,
-    /// Whether it is between nodes that the sentence is not about.
+    /// Whether the arrow is dimmed because the caption refers to neither of its nodes.
     is_faint: bool,
-    /// Whether its label touches that of another message on the same line, instead of the line.
+    /// Whether the label is attached to another message's label on the same line, instead of to the line itself.
     is_stacked: bool,
-    /// Whether the sentence is about it: it has just arrived, or comes from a node that is pointed out.
+    /// Whether the caption refers to this message, because it has just arrived or comes from a highlighted node.
     is_named: bool,
-    /// The time in which it is seen.
+    /// The time range during which the arrow is visible.
     pub seen: (Time, Time),
     motion: Motion,
 }
@@ -63,22 +64,22 @@ pub(in crate::draw) struct Arrow {
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Motion {
     Flies(Flight),
-    /// A client's message, which sets out at this time.
+    /// A message to or from a client, whose animation starts at this time.
     Errand(Time),
-    /// It has just arrived.
+    /// The message has just arrived.
     Arrived,
-    /// It was dropped by hand a moment ago.
+    /// The message was recently dropped by a manual action.
     Dropped,
 }
 
-/// The messages of a moment.
+/// The message arrows at one point in time.
 #[derive(Default)]
 pub(super) struct Arrows {
     pub all: Vec<Arrow>,
-    /// Whether messages that were sent at this very moment are left out, so that the quorum that caused them is seen
-    /// first.
+    /// Whether messages sent at exactly the current time are hidden, so that the viewer first sees the quorum that
+    /// caused them.
     holds_back: bool,
-    /// Whether there are too many for arrows.
+    /// Whether there are too many messages to draw as arrows.
     is_crowded: bool,
     /// Whether the scene explains elections, for which heartbeats and timers matter.
     has_voters: bool,
@@ -138,7 +139,7 @@ impl Arrows {
             let is_narrated = (scene.has_voters || sight.is_blamed) && sight.shown.contains(record.node);
             all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey || is_narrated));
         }
-        // A message that is dropped is gone at once, so its cross stays for a while.
+        // A dropped message disappears immediately, so keep its cross visible for a while.
         let (stays, now) = (Span(ERRAND.0 * ANSWER_STAYS), trace.records_until(frame.event));
         let lately = trace.records()[..now].iter().rev().take(RECORDS_BACK);
         for record in lately.take_while(|record| frame.at < record.at() + stays) {
@@ -204,12 +205,12 @@ impl Arrows {
         }
     }
 
-    /// Interrupts the arrows at the texts in a room, and places their labels.
+    /// Cuts gaps in the arrows where they cross text, and places their labels.
     pub(super) fn place(&mut self, old: &Self, mut room: Room, now: Time) {
         for arrow in &mut self.all {
             arrow.avoid_labels(&room);
             let length = distance(arrow.curve.start, arrow.curve.end);
-            // Not even its own label should hide its head.
+            // No label should hide the arrowhead, not even the arrow's own.
             if let Some((_, tip)) = arrow.pieces.last().filter(|_| arrow.is_seen(now)) {
                 let head = [tip - 12.0 / length.max(12.0), *tip].map(|share| arrow.curve.at(share));
                 room.add_line(head, 2.0 * LINE, None);
@@ -223,7 +224,7 @@ impl Arrows {
         self.holds_back && flight.sent == at
     }
 
-    /// The messages that are only dots, each with its colour and place.
+    /// Returns the messages that are drawn only as dots, with their colours and positions.
     fn dots<'a>(
         &'a self,
         sight: &'a Sight,
@@ -277,7 +278,7 @@ impl Arrows {
             .for_each(|arrow| arrow.label(pen, arrow.name().is_some_and(|name| sight.message == Some(name))));
     }
 
-    /// The message whose label or dot is at a point.
+    /// Returns the message whose label or dot is at `point`.
     pub(super) fn at(
         &self,
         sight: &Sight,
@@ -300,7 +301,7 @@ impl Arrows {
             .or_else(|| near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name))
     }
 
-    /// The label of a message, or else its dot.
+    /// Returns the bounds of a message's label, or of its dot if it has no label.
     pub(super) fn area(&self, sight: &Sight, places: &Places, name: MessageName) -> Option<Rect> {
         let arrow = self.all.iter().find(|arrow| arrow.name() == Some(name));
         let dot = || {
@@ -311,7 +312,7 @@ impl Arrows {
         arrow.map(Arrow::area).or_else(dot)
     }
 
-    /// The messages in flight as things that the keyboard can reach.
+    /// Returns a keyboard-focusable item for each arrow of a message in flight.
     pub(super) fn things(&self, words: &Wording) -> impl Iterator<Item = Thing> {
         self.all.iter().filter_map(|arrow| {
             let message = arrow.name()?;
@@ -336,7 +337,8 @@ impl Arrow {
         self.label.map_or_else(|| Rect::at(self.curve.at(0.5), (16.0, 16.0)), |label| label.area)
     }
 
-    /// Interrupts the curve at labels. If these would hide much of it, it bends to where most of it is seen.
+    /// Cuts gaps in the curve where it crosses labels. If that would hide too much, bends the curve so that more of
+    /// it is visible.
     fn avoid_labels(&mut self, room: &Room) {
         let (usual, end, mut best) = (self.curve, self.end(), 0.0);
         let (x, y) = direction(usual.start, usual.end);
@@ -359,7 +361,7 @@ impl Arrow {
         }
     }
 
-    /// The index of the first arrow with the same curve.
+    /// Returns the index in `all` of the first arrow that follows the same curve as this arrow.
     fn lane(&self, all: &[Self]) -> Option<usize> {
         all.iter().position(|other| other.curve == self.curve)
     }
@@ -368,18 +370,17 @@ impl Arrow {
         (self.seen.0..self.seen.1).contains(&now)
     }
 
-    /// The share of its curve at which it ends.
+    /// Returns the fraction of the curve at which the arrow ends.
     const fn end(&self) -> f64 {
         if self.is_lost { LOST_AT } else { 1.0 }
     }
 
-    /// Whether another arrow is the same message.
     pub(in crate::draw) fn is(&self, other: &Self) -> bool {
         (self.curve.start, self.curve.end, &self.text, self.seen.0)
             == (other.curve.start, other.curve.end, &other.text, other.seen.0)
     }
 
-    /// The share of its way that the dot has covered at a time; `None` if there is no dot then.
+    /// Returns the fraction of its path that the dot has covered at time `at`, or `None` if no dot is shown then.
     pub(in crate::draw) fn share(&self, at: Time, is_still: bool) -> Option<f64> {
         let share = match &self.motion {
             Motion::Flies(flight) => Some(share(flight, at, is_still)),
@@ -429,7 +430,7 @@ impl Arrow {
         pen.fill(self.ink.into(), self.opacity());
     }
 
-    /// Draws the label: filled for a request, hollow for an answer.
+    /// Draws the label, which is filled for a request and outlined for a reply.
     pub(in crate::draw) fn label(&self, pen: &mut impl Pen, is_chosen: bool) {
         let Some(Placement { area, callout }) = self.label else { return };
         if let Some([from, to]) = callout {
@@ -460,7 +461,7 @@ impl Arrow {
     }
 }
 
-/// The arrow of a client's last message, or of its next request.
+/// Creates the arrow for a client's last message or its next request.
 fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: f64) -> Arrow {
     let Errand { at, node, is_answer, is_lost, .. } = *errand;
     let ends = [(*client, false), (places.body(node), places.is_round(node))];
@@ -489,7 +490,7 @@ fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: 
     }
 }
 
-/// The straight way between two bodies, each of which may be round.
+/// Returns the straight path between two shapes. Each flag is whether that shape is round.
 fn straight([(from, from_is_round), (to, to_is_round)]: [(Rect, bool); 2]) -> Curve {
     let (x, y) = direction(from.centre(), to.centre());
     let aside = |(a, b): Point| (a + y * OFFSET, b - x * OFFSET);
@@ -500,7 +501,7 @@ fn straight([(from, from_is_round), (to, to_is_round)]: [(Rect, bool); 2]) -> Cu
     Curve { start, control: along(start, end, 0.5), end }
 }
 
-/// The way between two bodies, with the least bend that keeps it clear of all others; straight if none does.
+/// Returns the least curved path between two shapes that avoids all other nodes, or a straight path if there is none.
 fn around(places: &Places, ends: [(Rect, bool); 2]) -> Curve {
     let direct = straight(ends);
     let (x, y) = direction(direct.start, direct.end);
@@ -523,7 +524,8 @@ fn around(places: &Places, ends: [(Rect, bool); 2]) -> Curve {
     std::iter::once(direct).chain(bends.map(bent)).find(is_clear).unwrap_or(direct)
 }
 
-/// The way between two nodes. It bends around the side of a column or a row that has no room for it.
+/// Returns the path between two nodes. If they share a row or column with no room for a straight arrow, the path
+/// curves around the side.
 fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     let (one, other) = (places.body(from), places.body(to));
     let ends = [(one, places.is_round(from)), (other, places.is_round(to))];
@@ -532,7 +534,7 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     let is_between = |(body, _): &(Rect, _)| {
         ![one, other].contains(body) && beside(body.centre(), curve.start, curve.end) < 20.0
     };
-    // In a column, the words of the upper server take a part of the way.
+    // In a column, the upper server's text covers part of the path.
     let least = match places.is_round(from) {
         true if places.is_plain || (one.x - other.x).abs() >= 1.0 => 0.0,
         true => 5.5 * places.sizes.font,
@@ -555,8 +557,8 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     Curve { start, control: control.centre(), end }
 }
 
-/// Finds room for labels, one for all equal messages. Those that the sentence is about are served first; then those that
-/// had a place keep it; then the newest are served.
+/// Places the labels, with one label for each set of identical messages. Messages that the caption refers to have
+/// priority, then labels that can keep their previous position, then the newest messages.
 fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     let kept = |arrow: &Arrow| {
         old.iter()
@@ -594,7 +596,7 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
             let longest = arrow.pieces.iter().max_by_key(|(from, until)| ((until - from) * 100.0) as u32)?;
             let way = arrow.curve.part(longest.0, longest.1);
             let reach = match arrow.motion {
-                // The client's own words say the same.
+                // The client's status text already shows the same information.
                 Motion::Errand(_) if distance(way.start, way.end) < 5.0 * arrow.font => return None,
                 Motion::Errand(_) => 0.0,
                 _ if arrow.is_named && left + NAMED_MAX > LABELS_MAX => 110.0,
@@ -627,7 +629,8 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     }
 }
 
-/// Draws the remaining time of each server's timer as an arc around it. If they `stand_out`, candidates have one too.
+/// Draws the remaining time of each server's timer as an arc around the server. If `stand_out` is set, the arcs are
+/// bolder and candidates get one too.
 fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places, stand_out: bool) {
     let mut any = false;
     for node in sight.frame.nodes.iter().filter(|node| {

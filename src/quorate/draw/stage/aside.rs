@@ -1,4 +1,4 @@
-//! Draws what stands beside the nodes: their logs, the chosen value, or their levels.
+//! Draws the side panel next to the nodes, which shows their logs, the chosen value or a chart of their values.
 
 use super::parts::{
     chip, chip_class, chip_size, chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way,
@@ -37,7 +37,8 @@ impl Sheet<'_> {
         )
     }
 
-    /// Reads out the logs that are drawn as chips. In a figure, returns a legend for these if there is room.
+    /// Adds screen-reader text for the log entries shown next to each node. In an embedded figure, also returns the
+    /// shapes of their legend if there is room.
     pub(super) fn tails(&mut self) -> Vec<Shape> {
         let (scene, (wide, high)) = (self.scene, self.places.size);
         let has_chips = !self.places.is_plain && scene.tails.iter().any(|(_, tail)| !tail.is_empty());
@@ -54,7 +55,7 @@ impl Sheet<'_> {
         self.legend(&table, &area)
     }
 
-    /// The logs, with a column for each of the last indices.
+    /// Draws the logs as a table, with one column for each recent index.
     fn logs(&mut self, table: &Table, area: &Rect) -> Vec<Shape> {
         let (sizes, lang) = (self.places.sizes, self.words.lang);
         let font = sizes.font;
@@ -67,7 +68,8 @@ impl Sheet<'_> {
             slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
         let wide = sizes.slot.0 * if has_changes { 1.45 } else { 1.0 };
         let weights = self.words.weights_entry();
-        // Columns grow to keep values and weight changes whole. An entry with a value is tied to that and to its epoch.
+        // Widen the columns so that values and weight changes are not truncated. An entry with a value has two
+        // space-separated `ties`, for the value and the epoch.
         let wide = slots().fold(wide, |wide, (slot, _)| match slot {
             Slot::Entry(tag, _) if tag.ties.contains(' ') || tag.text == weights => {
                 wide.max(width(&tag.text, 1.0).min(NAME_MAX) * LEGIBLE + 8.0)
@@ -77,7 +79,7 @@ impl Sheet<'_> {
         let columns = (((area.right() - left) / wide) as u32).clamp(1, table.last + 6 - table.first);
         let columns = if table.is_given { columns.max(table.last) } else { columns };
         let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
-        // Once the first entry has no room, the last column is kept for the next one.
+        // Once the first entry no longer fits, reserve the last column for the next entry.
         let end = table.last + u32::from(columns > 2 && !self.scene.is_figure);
         let first = if table.last <= columns { 1 } else { end + 1 - columns }.max(table.first);
         let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
@@ -100,7 +102,7 @@ impl Sheet<'_> {
                     Rect::at((x(index), y), (pitch - 5.0 * sizes.scale, high - (high * 0.16).max(3.0)));
                 let slot = row.slots.get((index - table.first) as usize).unwrap_or(&Slot::Empty);
                 inside.push(match slot {
-                    // A log that ends before the columns says where.
+                    // If a log ends before the first visible column, show its last index.
                     Slot::Empty if index == first && row.last + 1 < first => {
                         text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last))
                     }
@@ -113,7 +115,7 @@ impl Sheet<'_> {
             self.speak_of(row, first - table.first);
         }
         let stored = self.scene.quorums.shown.iter().filter_map(|quorum| quorum.slot);
-        // A hole holds up all entries after it, so it is framed instead.
+        // A hole blocks all later entries, so outline its column instead.
         let hole =
             slots().find(|(slot, index)| **slot == Slot::Hole && *index >= first).map(|(_, index)| index);
         let framed = stored.filter(|_| hole.is_none()).chain(hole);
@@ -175,7 +177,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The meaning of filled and dashed entries, and of the small number in them.
+    /// Draws the legend that explains filled and dashed entries and their subscripts.
     fn legend(&self, table: &Table, area: &Rect) -> Vec<Shape> {
         let lang = self.words.lang;
         let epoch = if self.words.layout.logs == Logs::Counters {
@@ -238,7 +240,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The last entries of one log, as chips in a row.
+    /// Draws the last entries of one log as a row of chips.
     pub(super) fn short_log(&mut self, table: &Table, row: &Rect) -> Vec<Shape> {
         let (font, label) = (self.places.sizes.font - 0.5, said!(self.words.lang, "log"));
         let rest =
@@ -274,7 +276,7 @@ impl Sheet<'_> {
         vec![text("dim bold", one, font, title), chip(tag, other, size)]
     }
 
-    /// A line for each node, through its levels.
+    /// Draws a line chart of each node's value by round.
     pub(super) fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
         let font = (self.places.sizes.font - 1.5).max(LEGIBLE);
         let all = || lines.iter().flat_map(|(_, levels)| levels.iter().copied());

@@ -10,13 +10,13 @@ use crate::view::scene::actors::{Actor, Line};
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, shortened, width};
 
 impl Sheet<'_> {
-    /// The titles, boxes and feet of the groups, and the lines of grids and trees.
+    /// Draws the groups' titles, boxes and footers, and the connecting lines of grids and trees.
     pub(super) fn groups(&mut self) -> Shape {
         let (sizes, mut shapes) = (self.places.sizes, Vec::new());
         let versioned =
             PAINTERS.get().filter(|_| self.words.layout.snapshot_rule.is_some() && !self.places.is_plain);
         for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
-            // Among sites, only the foot of a group has an area.
+            // When nodes are arranged by site, only a group's footer has an area.
             if area.w == 0.0 {
                 shapes.extend(self.structure(&crew.group.places, crew.group.nodes));
                 continue;
@@ -62,7 +62,8 @@ impl Sheet<'_> {
         Shape::group("sc-groups", shapes)
     }
 
-    /// The lines that join the members of a row, or a node of a tree with its children.
+    /// Draws the lines that show the structure of a grid, tree or wheel quorum system. Returns `None` for other
+    /// arrangements.
     fn structure(&self, pattern: &Pattern, nodes: NodeSet) -> Option<Shape> {
         let centres: Vec<Point> = nodes.iter().map(|node| self.places.body(node).centre()).collect();
         let joined = |place: usize| match pattern {
@@ -77,7 +78,6 @@ impl Sheet<'_> {
         (!lines.is_empty()).then(|| Shape::path("sc-structure", lines))
     }
 
-    /// Adds the nodes.
     pub(super) fn nodes(&mut self, shown: NodeSet, accused: NodeSet, has_steppers: bool) {
         for (actor, (area, body)) in self.scene.actors.iter().zip(&self.places.bodies) {
             let own = Rect::at((0.0, 0.0), (area.w, area.h));
@@ -131,10 +131,10 @@ impl Sheet<'_> {
         }
     }
 
-    /// A dot for each vote on the edge of a node.
+    /// Draws one dot per vote on the edge of a node.
     fn pips(&self, actor: &Actor, own: &Rect, body: Body) -> impl Iterator<Item = Shape> {
         let (is_shown, scale) = (actor.has_pips && !self.places.is_plain, self.places.sizes.scale.max(0.75));
-        // They move up to stay clear of the epoch.
+        // Rotate the dots upwards so that they do not cover the epoch.
         let turn = if self.scene.has_voters { 0.5 } else { 0.0 };
         (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
             let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0 * scale;
@@ -150,7 +150,7 @@ impl Sheet<'_> {
     fn server(&self, actor: &Actor, own: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font;
         let mut shapes = vec![rect("node-body", own, own.h)];
-        // Without room for its votes, a node still has its size and its pips.
+        // If the vote count does not fit, the node's size and dots still show its weight.
         let (votes, class, size) = match self.scene.has_voters {
             true => (&actor.epoch, "node-epoch bold", font),
             false => (&actor.votes, "node-votes", font - 2.5),
@@ -195,7 +195,7 @@ impl Sheet<'_> {
         shapes
     }
 
-    /// The buttons for a node's votes.
+    /// Adds the buttons that increase and decrease a node's votes.
     fn steppers(&mut self, actor: &Actor) {
         let (area, lang, node) = (self.places.body(actor.id), self.words.lang, &actor.name);
         for (more, sign, x) in [(false, "−", -19.0), (true, "+", 19.0)] {
@@ -232,7 +232,8 @@ impl Sheet<'_> {
         } else {
             shapes.push(rect("node-body", own, 14.0 * sizes.scale));
         }
-        // The role stands beside the steps if there are any, and else in the head: beside the name, or below it.
+        // The role appears next to the step indicator if there is one, and otherwise beside or below the name in
+        // the header.
         let role = actor.role.as_ref().filter(|_| actor.step.is_none() || is_tight);
         let (font, figure) = (sizes.font + 2.0 * sizes.scale * sizes.scale, sizes.font * 1.5);
         let taken = width(&actor.name, font) + 8.0 + if body == Body::Client { figure } else { 0.0 };
@@ -256,7 +257,7 @@ impl Sheet<'_> {
             false => ((inner.right(), line), inner.right() - used, "end"),
         };
         let whole = actor.votes.iter().chain(role).map(String::as_str).collect::<Vec<_>>().join(" · ");
-        // Pips show the votes too.
+        // The vote count can be omitted because the dots also show it.
         let note = role.filter(|_| !has_room(&whole, room)).unwrap_or(&whole);
         if !note.is_empty() && has_room(note, room) {
             shapes.push(squeezed(&format!("{class} {end}"), at, sizes.font - 1.5, room, note));
@@ -302,8 +303,8 @@ impl Sheet<'_> {
         shapes
     }
 
-    /// A row: its label at the left, and its chips at the right. Both shrink if they would meet, and then the label is
-    /// cut, or in a figure left out.
+    /// Draws a card row with its label on the left and its chips on the right. If they would overlap, both shrink,
+    /// and then the label is truncated or, in a figure, omitted.
     pub(super) fn line(&self, line: &Line, row: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font - 0.5;
         let mut line = line.clone();
@@ -329,14 +330,13 @@ impl Sheet<'_> {
         shapes
     }
 
-    /// Adds the clients.
     pub(super) fn clients(&mut self) {
         let font = self.places.sizes.font;
         for (client, area) in self.scene.clients.iter().zip(&self.places.clients) {
             let own = Rect::at((0.0, 0.0), (area.w, area.h));
             let lines = own.bottom() - font * 0.6;
             let figure = (own.h - font * 2.5) / 46.0;
-            // The state may be wider than the figure where there is room.
+            // The status text may be wider than the person icon if there is room.
             let wider = Rect::at((area.x, area.y + lines), (own.w + 22.0, font));
             let is_roomy = self.room.is_free(&wider) && wider.within(&self.places.whole()) == wider;
             let room = if is_roomy { wider.w } else { own.w };
@@ -347,7 +347,7 @@ impl Sheet<'_> {
                 if !has_room(words, room) && self.room.is_clear(&moved) {
                     return (text(class, (moved.x - area.x, y), LEGIBLE, words), moved);
                 }
-                // Before a state is cut, it loses its request or its verb.
+                // Before truncating the status, drop its leading request or verb.
                 let mut marks = [": ", "：", ", ", "，", " "].into_iter().filter(|_| words == client.state);
                 let outcome = marks.find_map(|mark| words.split_once(mark)).map_or(words, |(_, rest)| rest);
                 let words = if has_room(words, room) { words } else { outcome };
@@ -387,13 +387,12 @@ impl Sheet<'_> {
         }
     }
 
-    /// The name of a node.
     pub(super) fn name(&self, node: NodeId) -> &str {
         &self.scene.actors[node.index()].name
     }
 }
 
-/// At most so many rows of a card. Empty ones give way first, and then the last ones.
+/// Selects up to `limit` rows to show on a node's card. Empty rows are dropped first, then rows from the end.
 fn kept(lines: &[Line], most: usize) -> impl Iterator<Item = &Line> {
     let mut surplus = lines.len().saturating_sub(most);
     let stays = move |line: &&Line| {
@@ -404,7 +403,7 @@ fn kept(lines: &[Line], most: usize) -> impl Iterator<Item = &Line> {
     lines.iter().filter(stays).take(most)
 }
 
-/// The head and shoulders of a person, 42 units high at scale 1.
+/// Draws a head-and-shoulders icon, 42 units high at scale 1.
 fn person((x, y): Point, scale: f64) -> Shape {
     let [left, bottom, wide, high, whole] =
         [x - 19.0 * scale, y + 20.0 * scale, 19.0 * scale, 18.0 * scale, 38.0 * scale].map(round);

@@ -1,5 +1,5 @@
-//! Draws what lies below the nodes: the shapes of quorums, the sides of a partition with their wall, and links. Each
-//! function returns that layer, and the words that belong to it.
+//! Draws the layers behind the nodes: quorums, partitions and links. Each layer's function returns its shapes and
+//! its labels separately.
 
 use super::parts::{cross, head, rect, way};
 use super::room::{BORDER, LINE, Request};
@@ -12,13 +12,13 @@ use crate::view::scene::network::LinkState;
 use crate::view::scene::places::NARROW;
 use std::f64::consts::TAU;
 
-/// Identifies the line between two disjoint quorums among the arrows.
+/// The pseudo arrow index that identifies the line between two disjoint quorums.
 const GAP: usize = usize::MAX;
-/// The most slow links that are labelled.
+/// The maximum number of slow links that are labelled.
 const DELAYS_MAX: usize = 12;
 
 impl Sheet<'_> {
-    /// The width of the margin that marks a node as a member.
+    /// Returns the width of the halo that marks a node as a member of a quorum or of one side of a partition.
     fn margin(&self, node: NodeId) -> f64 {
         let margin = match (self.places.is_round(node), self.places.is_tight || self.places.is_plain) {
             (true, false) => 21.0,
@@ -34,7 +34,7 @@ impl Sheet<'_> {
         rect(class, &area, if self.places.is_round(node) { area.h } else { 22.0 })
     }
 
-    /// The outline of a node's margin, which is open where the node's words are.
+    /// Draws the outline of a node's halo, with gaps for the node's labels.
     fn outline(&self, class: &str, node: NodeId) -> Shape {
         if !self.places.is_round(node) || self.places.is_plain {
             return self.halo(class, node);
@@ -49,7 +49,8 @@ impl Sheet<'_> {
         Shape::path(class, self.interrupted(area.w * 3.2, 36, &at))
     }
 
-    /// The path of a line, without the parts that would cross a label. Each piece has so many segments.
+    /// Returns the SVG path of a curve, omitting the parts that would cross a label. Each remaining part consists
+    /// of `segments` straight segments.
     fn interrupted(&self, length: f64, segments: u32, at: &dyn Fn(f64) -> Point) -> String {
         let piece = |(from, to): (f64, f64)| {
             way((0..=segments).map(|step| at(from + (to - from) * f64::from(step) / f64::from(segments))))
@@ -57,12 +58,13 @@ impl Sheet<'_> {
         self.room.pieces(length, at).into_iter().map(piece).collect()
     }
 
-    /// The same for a straight line.
+    /// Like `path_with_label_gaps`, for a straight line.
     fn segment(&self, from: Point, to: Point) -> String {
         self.interrupted(distance(from, to), 1, &|share| along(from, to, share))
     }
 
-    /// One shape around some nodes: each has a margin, and a band to the nearest of those before it.
+    /// Draws one connected shape around a set of nodes. Each node gets a halo and a band to the nearest node that
+    /// is already connected.
     fn blob(&self, class: String, nodes: NodeSet) -> Shape {
         let centre = |node: NodeId| self.places.body(node).centre();
         let mut joined: NodeSet = nodes.iter().take(1).collect();
@@ -75,7 +77,7 @@ impl Sheet<'_> {
         Shape::group(class, nodes.iter().map(|node| self.halo("", node)).chain([bands]).collect())
     }
 
-    /// The nearest two nodes of two sets.
+    /// Returns the closest pair of nodes, one from each set.
     fn nearest(&self, one: NodeSet, other: NodeSet) -> Option<(NodeId, NodeId)> {
         let far = |(from, to): &(NodeId, NodeId)| {
             distance(self.places.body(*from).centre(), self.places.body(*to).centre()) as u32
@@ -83,7 +85,6 @@ impl Sheet<'_> {
         one.iter().flat_map(|from| other.iter().map(move |to| (from, to))).min_by_key(far)
     }
 
-    /// The middle of some nodes.
     fn middle(&self, nodes: NodeSet) -> Point {
         middle(nodes.iter().map(|node| self.places.body(node).centre()))
     }
@@ -92,7 +93,7 @@ impl Sheet<'_> {
         self.words.names.apply(&names::nodes(nodes.iter(), self.words.lang))
     }
 
-    /// A caption at the margin of one of some nodes. It keeps away from other nodes, and from the middle, where arrows run.
+    /// Places a caption next to one of `nodes`, away from other nodes and from the centre, where the arrows are.
     fn sign(&mut self, class: &str, title: &str, detail: &str, nodes: NodeSet) -> Option<Shape> {
         let (places, all) = (self.places, NodeSet::full(self.scene.actors.len()));
         let anchors: Vec<_> = nodes
@@ -159,7 +160,7 @@ impl Sheet<'_> {
             self.drawing.spoken.push(title);
         }
         for (note, node) in &quorums.notes {
-            // A remark on the whole cluster stands by the logs, or else among the nodes.
+            // A note about the whole cluster goes next to the logs, or among the nodes if there are no logs.
             let all = NodeSet::full(self.scene.actors.len());
             let foot = self.boxes(all).into_iter().reduce(Rect::with).filter(|_| self.scene.is_figure);
             let middle = Rect::at(foot.map_or(self.middle(all), |area| (area.x, area.bottom())), (0.0, 0.0));
@@ -183,7 +184,7 @@ impl Sheet<'_> {
                 quorum.title,
                 quorum.detail
             ));
-            // On a phone there is no room to repeat the verdict on a side.
+            // On a phone there is no room to repeat what the partition's caption already says.
             let is_small =
                 if self.scene.has_voters { self.places.size.0 < NARROW } else { self.places.is_tight };
             if is_small && !quorum.is_complete && !self.scene.sides.is_empty() {
@@ -205,7 +206,8 @@ impl Sheet<'_> {
         (Shape::group("sc-quorums", shapes), Shape::group("sc-captions", words))
     }
 
-    /// The boxes of the sites that some nodes make up; none unless they are exactly the nodes of these sites.
+    /// Returns the boxes of the sites that together contain exactly `nodes`, or an empty list if `nodes` is not a
+    /// union of sites.
     fn boxes(&self, nodes: NodeSet) -> Vec<Rect> {
         let (mut rest, mut boxes) = (nodes, Vec::new());
         for (site, area) in &self.places.sites {
@@ -218,7 +220,7 @@ impl Sheet<'_> {
         if rest.is_empty() { boxes } else { Vec::new() }
     }
 
-    /// A caption at some boxes, preferably below them and no wider than they are.
+    /// Places a caption next to the boxes, preferably below them and no wider than they are.
     fn sign_at_boxes(&mut self, class: &str, title: &str, boxes: &[Rect]) -> Option<Shape> {
         let all = boxes.iter().copied().reduce(Rect::with)?;
         let anchors: Vec<_> = boxes.iter().map(|area| (area.grown(2.0), false)).collect();
@@ -289,7 +291,8 @@ impl Sheet<'_> {
         (Shape::group("sc-sides", shapes), Shape::group("sc-verdicts", words))
     }
 
-    /// Whether a mark on a link would cover a label. Votes stay below their servers, so the mark has to give way.
+    /// Returns whether a marker on a link would cover a label. Vote labels are fixed below their servers, so the
+    /// marker has to move.
     fn is_at_vote(&self, spot: Point) -> bool {
         self.scene.has_voters && self.room.has_label(&Rect::at(spot, (16.0, 16.0)))
     }

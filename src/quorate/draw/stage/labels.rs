@@ -1,4 +1,4 @@
-//! Draws the labels that [`Room`](super::room::Room) places: the words at a server, and captions.
+//! Draws server labels and captions, which [`LabelPlacer`](super::room::LabelPlacer) positions.
 
 use super::parts::{chips, chips_width, fitted, rect, text, way};
 use super::room::{Placement, Request};
@@ -10,12 +10,11 @@ use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::scene::places::NARROW;
 use crate::view::scene::plots::SEAT;
 
-/// The height of a line of text, and of a row of chips, in font sizes.
+/// The heights of a line of text and of a row of chips, as multiples of the font size.
 const LEADING: f64 = 1.15;
 const CHIPS: f64 = 1.9;
 
 impl Sheet<'_> {
-    /// The words at all servers.
     pub(super) fn notes(&mut self, has_steppers: bool) -> Shape {
         let places = self.places;
         let servers = self.scene.actors.iter().filter(|actor| places.is_round(actor.id));
@@ -26,7 +25,8 @@ impl Sheet<'_> {
         Shape::group("node-words", servers.map(note).collect())
     }
 
-    /// The chips, role and epoch of a server, relative to its centre. They stand below it unless something is in the way.
+    /// Draws a server's chips, role and epoch, relative to its centre. They go below the server unless something is
+    /// in the way.
     fn note(&mut self, actor: &Actor, has_steppers: bool) -> Option<Vec<Shape>> {
         let (body, is_voter) = (self.places.body(actor.id), self.scene.has_voters);
         let font = (self.places.sizes.font - if is_voter { 0.0 } else { 1.0 }).max(LEGIBLE);
@@ -47,7 +47,8 @@ impl Sheet<'_> {
             Health::Up => "rimmed dim",
             Health::Paused | Health::Crashed => "rimmed bad bold",
         };
-        // A figure has no other view of a card that has become a circle, so its last rows stay as text.
+        // When a card is reduced to a circle, a figure has no other way to show its contents, so keep its last rows
+        // as text.
         let keeps_rows = self.places.is_plain && self.scene.is_figure && !actor.lines.is_empty();
         let rows: Vec<String> = actor.lines.iter().filter(|_| keeps_rows).filter_map(Line::spoken).collect();
         tags.retain(|_| !keeps_rows);
@@ -70,11 +71,11 @@ impl Sheet<'_> {
             return None;
         }
         let top = body.bottom() + if has_steppers { 32.0 } else { 4.0 };
-        // Such rows stand on the outer side, because the arrows run from top to bottom.
+        // These rows go on the outer side, because the arrows run vertically.
         let outwards = ((body.w + full.0) / 2.0 + 4.0).copysign(body.x + 1.0 - self.places.size.0 / 2.0);
         let centre = if keeps_rows { (body.x + outwards, body.y) } else { (body.x, top + full.1 / 2.0) };
         let area = Rect::at(centre, full).within(&self.places.whole());
-        // A vote stays at its server, even if that interrupts a wall.
+        // A vote label stays next to its server, even if it covers part of a partition line.
         let stays = is_voter && self.room.is_free(&area.grown(-1.0));
         let (form, Placement { area, callout }) = if stays || self.room.is_clear(&area.grown(-1.0)) {
             self.room.take_label(area);
@@ -96,8 +97,8 @@ impl Sheet<'_> {
         Some(shapes)
     }
 
-    /// A title and its detail on a plate. Where room is short, it shrinks, then loses the detail, then is wrapped, and at
-    /// last is left to screen readers.
+    /// Draws a title and a detail line in a box. If space is short, the caption shrinks, then drops the detail,
+    /// then wraps. Returns `None` if it still does not fit, leaving it to screen readers.
     pub(super) fn caption(
         &mut self,
         class: &str,
@@ -117,7 +118,7 @@ impl Sheet<'_> {
         ];
         let small = |font: f64| (font - 1.5).max(LEGIBLE);
         let sizes = forms.map(|(font, lines)| {
-            // Latin letters that are not bold take less than their estimate.
+            // Regular-weight Latin text is narrower than the estimate.
             let lean = if detail.is_ascii() { 0.9 } else { 1.0 };
             let wide = lines[..3]
                 .iter()
@@ -146,7 +147,7 @@ impl Sheet<'_> {
     }
 }
 
-/// Breaks a text into two lines, as near to its middle as possible.
+/// Splits text into two lines, as close to the middle as possible.
 fn halves(text: &str) -> [&str; 2] {
     let breaks = text.char_indices().filter(|(_, letter)| matches!(letter, ' ' | '：' | '，'));
     let middle = breaks

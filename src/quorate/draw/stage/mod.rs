@@ -1,5 +1,5 @@
-//! The stage: draws the scene of a moment, its sequence diagram or its quorums, and finds what is at a point of them.
-//! The page, `quorate render`, posters and thumbnails all show this drawing.
+//! The cluster diagram. Draws a point in a run as a scene, a sequence diagram or a quorum view, and hit-tests the
+//! result. The playground, `quorate render`, posters and thumbnails all use this module.
 
 mod arrows;
 mod aside;
@@ -34,16 +34,16 @@ use crate::view::scene::{DETAILED_MAX, Scene, Subject};
 use arrows::Arrows;
 use room::{BORDER, Room};
 
-/// The distance within which a link or the wall can be tapped, in pixels.
+/// The distance within which a tap hits a link or a partition line.
 const REACH: f64 = 14.0;
 
-/// The numbers that each node has held.
+/// The sequence of numeric values that each node has held.
 type Levels = [(NodeId, Vec<f64>)];
 
-/// A drawing with its positions.
+/// A drawing and the positions of its nodes.
 type Placed = (Places, Drawing);
 
-/// The drawings that the first picture of the page does without.
+/// Drawing functions that are loaded lazily, because the playground's first frame does not need them.
 struct Painters {
     sequence: fn(&Wording, &Sight) -> Drawing,
     row: fn(&Wording, &Scene, Point) -> Option<Placed>,
@@ -70,7 +70,7 @@ impl Functions for Painters {
 
 static PAINTERS: Late<Painters> = Late::empty();
 
-/// Makes all views available in a page that is split into parts.
+/// Registers the lazily loaded functions, which makes all views available when the wasm is split into parts.
 #[doc(hidden)]
 pub fn fill() {
     PAINTERS.fill();
@@ -78,41 +78,44 @@ pub fn fill() {
     crate::view::scene::fill();
 }
 
-/// A moment of a run, and the way in which it is looked at.
+/// The input for drawing a diagram: a point in a run, and the display options.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Sight<'a> {
     /// The layout of the run's scenario.
     pub layout: &'a Layout,
-    /// The run, which was moved to the moment.
+    /// The run, positioned at the point to draw.
     pub run: &'a dyn Cluster,
-    /// The moment.
+    /// The state of the cluster at the time being drawn.
     pub frame: &'a Frame,
     /// The language of the texts.
     pub lang: Lang,
     /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
-    /// The greatest zoom; at 1, ordinary text is 15 px high. No text is ever under 11 px.
+    /// The maximum zoom. At zoom 1, ordinary text is 15 px high. Text is never smaller than 11 px.
     pub zoom: f64,
-    /// The view.
+    /// The kind of diagram to draw.
     pub view: View,
-    /// Whether a story is told, so that heartbeats and idle roles are left out.
+    /// Whether a story is being narrated, in which case heartbeats and idle roles are hidden.
     pub is_told: bool,
-    /// The nodes that a sentence is about.
+    /// The nodes to highlight because the caption refers to them.
     pub shown: NodeSet,
-    /// Whether the sentence is about a wrong step of these nodes, which are then marked like those of a violation.
+    /// Whether the caption says that the highlighted nodes acted incorrectly. If so, they are marked like the nodes
+    /// in a violation.
     #[doc(hidden)]
     pub is_blamed: bool,
-    /// The index of a violation whose nodes and quorums are pointed out.
+    /// The index of a violation whose nodes and quorums are highlighted.
     pub violation: Option<usize>,
     /// The selected message.
     pub message: Option<MessageName>,
-    /// The nodes that count as down in [`View::Quorums`]. In a figure, those whose state is the opposite of the frame's.
+    /// The nodes that count as down in [`View::Quorums`]. In a figure, these are the nodes whose up or down state
+    /// is inverted relative to `frame`.
     pub down: NodeSet,
-    /// If the reader of a figure picks two groups in that view, the nodes that were toggled in each.
+    /// For each of the two candidate quorums that the reader can edit in a figure, the nodes whose membership was
+    /// toggled. `None` if the quorums are not editable.
     #[doc(hidden)]
     pub picks: Option<[NodeSet; 2]>,
-    /// Whether that view has buttons for the votes.
+    /// Whether the quorum view has buttons that change each node's votes.
     pub has_steppers: bool,
     /// Whether a bar beside the picture shows the votes, so that the picture needs no bars of its own.
     pub has_votes_beside: bool,
@@ -121,26 +124,27 @@ pub struct Sight<'a> {
     /// Whether the picture is a small figure in another page, which must explain itself.
     #[doc(hidden)]
     pub is_figure: bool,
-    /// Whether a figure of [`View::Quorums`] always shows two quorums, and never one with the nodes that may crash.
+    /// Whether a figure of [`View::Quorums`] always shows how two quorums overlap, instead of one quorum and the
+    /// nodes that may crash.
     #[doc(hidden)]
     pub shows_overlap: bool,
-    /// Whether a narrated scene shows each server's epoch and vote. By default it does if the story narrates votes.
+    /// Whether a narrated scene shows each server's epoch and vote. Defaults to whether the story narrates votes.
     #[doc(hidden)]
     pub shows_voters: bool,
     /// Whether a narrated scene shows heartbeats.
     #[doc(hidden)]
     pub shows_heartbeats: bool,
-    /// The clocks in [`View::Sequence`].
+    /// The logical clocks to show in [`View::Sequence`].
     pub clocks: Clocks,
-    /// The step of that view whose past is pointed out.
+    /// The step in the sequence view whose causal past is highlighted.
     pub step: Option<Moment>,
-    /// The round or answer of that view that is selected.
+    /// The selected round or reply in the sequence view.
     #[doc(hidden)]
     pub chosen: Option<Target>,
-    /// The part of the run that this view shows.
+    /// The part of the run that the sequence view shows.
     #[doc(hidden)]
     pub excerpt: Excerpt<'a>,
-    /// Whether this view takes the height that it needs, as in a file of its own.
+    /// Whether the sequence view may grow as tall as it needs, as it does in a standalone file.
     pub(super) grows: bool,
 }
 
@@ -148,30 +152,30 @@ pub struct Sight<'a> {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Excerpt<'a> {
-    /// The time at which it begins; `None`: where the exchange begins that leads to its moment.
+    /// The start time, or `None` to start with the message exchange that leads to the displayed time.
     pub since: Option<Time>,
-    /// The names of the messages that it leaves out, separated by commas.
+    /// The comma-separated names of the messages to omit.
     pub hide: &'a str,
 }
 
-/// A step in a sequence diagram: its lane and its time.
+/// Identifies an event in a sequence diagram by the index of its participant's lane and its simulated time.
 pub type Moment = (usize, Time);
 
 /// The logical clocks that a sequence diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Clocks {
-    /// None.
+    /// No clocks.
     #[default]
     None,
-    /// Lamport's clocks.
+    /// Lamport clocks.
     Lamport,
     /// Vector clocks.
     Vector,
 }
 
 impl<'a> Sight<'a> {
-    /// The scene of a moment with all details, in a picture of a size.
+    /// Creates the input for a fully detailed scene of the given size.
     #[must_use]
     pub fn new(
         layout: &'a Layout,
@@ -213,7 +217,7 @@ impl<'a> Sight<'a> {
     }
 }
 
-/// Something in the picture that can be tapped.
+/// An element of the diagram that can be clicked or tapped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Target {
@@ -223,76 +227,77 @@ pub enum Target {
     Client(ClientId),
     /// The link between two nodes.
     Link(NodeId, NodeId),
-    /// The wall of a partition.
+    /// The line that marks a partition.
     Wall,
     /// A message in flight.
     Message(MessageName),
-    /// The button that gives a node one vote more, or one fewer.
+    /// The button that adds a vote to a node (`true`) or removes one (`false`).
     Votes(NodeId, bool),
-    /// A step in the sequence diagram.
+    /// An event on a participant's lane in the sequence diagram.
     Step(Moment),
-    /// A site, by its index.
+    /// A site, such as a data centre, identified by its index in the scenario's sites.
     Site(usize),
-    /// The link between two sites.
+    /// The network link between two sites, identified by their indices.
     Trunk(usize, usize),
-    /// A node's answer in the sequence diagram, by the event in which the node decided on it.
+    /// A node's reply in the sequence diagram, identified by the event in which the node decided on it.
     #[doc(hidden)]
     Answer(u32),
-    /// A round in the sequence diagram, by the record with which it begins.
+    /// A round in the sequence diagram, identified by the index of its first trace record.
     #[doc(hidden)]
     Round(usize),
-    /// The checkbox that puts a node into the first or second group of a figure.
+    /// The checkbox that adds a node to one of the two candidate quorums in a figure. The number is the quorum's
+    /// index, 0 or 1.
     #[doc(hidden)]
     Member(NodeId, usize),
 }
 
-/// A target as it is drawn.
+/// An interactive element of the diagram, with its shape and accessible name.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Thing {
-    /// What it is.
+    /// The element that this item represents.
     pub target: Target,
-    /// Its name for screen readers.
+    /// The item's name for screen readers.
     pub name: String,
-    /// A group with its shapes.
+    /// A group that contains the item's shapes.
     pub shape: Shape,
 }
 
-/// A picture without the messages, in units of its own.
+/// The static layers of a diagram, which exclude the moving messages. Coordinates are in unzoomed drawing units.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Drawing {
-    /// The pixels per unit.
+    /// The number of pixels per drawing unit.
     pub zoom: f64,
     /// The layers below the messages.
     pub under: Vec<Shape>,
-    /// What can be tapped, above the messages.
+    /// The interactive items, which are drawn above the messages.
     pub things: Vec<Thing>,
-    /// The layers of words above that.
+    /// The text layers, which are drawn on top.
     pub over: Vec<Shape>,
-    /// What the layers show, in sentences for screen readers.
+    /// Sentences that describe the layers for screen readers.
     pub spoken: Vec<String>,
-    /// The height that it takes in pixels, if it was allowed to grow.
+    /// The drawing's height in pixels, if it was allowed to grow.
     pub(super) height: Option<f64>,
 }
 
-/// The picture of a run. It is kept from frame to frame, so that nothing jumps.
+/// The diagram of a run. It persists between frames, so that nodes and labels keep their positions.
 #[derive(Default)]
 pub struct Stage {
     scene: Scene,
     needs: Needs,
     places: Places,
-    /// The nodes that are pointed out, and the language.
+    /// The highlighted nodes, the nodes blamed for a violation, and the language.
     marks: (NodeSet, NodeSet, Lang),
     room: Room,
     arrows: Arrows,
     drawing: Drawing,
-    /// The number of things that are no messages.
+    /// The number of interactive items that are not messages.
     still: usize,
 }
 
 impl Stage {
-    /// Draws a moment. Returns whether the [drawing](Self::drawing) has changed.
+    /// Updates the diagram to show a point in a run. Returns whether the [drawing](Self::drawing) changed.
     pub fn set(&mut self, sight: &Sight) -> bool {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
@@ -361,7 +366,7 @@ impl Stage {
         self.replace(Places::default(), drawing)
     }
 
-    /// Shows a drawing that needs no memory of the one before. Returns whether it differs from that.
+    /// Replaces the drawing and discards all state from the previous one. Returns whether the drawing changed.
     fn replace(&mut self, places: Places, drawing: Drawing) -> bool {
         let is_new = drawing != self.drawing;
         *self = Self { places, drawing, ..Self::default() };
@@ -398,21 +403,21 @@ impl Stage {
             (drawing.things.len(), room, Drawing { zoom: places.zoom.max(0.01), ..drawing });
     }
 
-    /// The drawing of the last moment that was set.
+    /// Returns the current drawing.
     #[must_use]
     pub const fn drawing(&self) -> &Drawing {
         &self.drawing
     }
 
-    /// Draws what moves, in the units of the drawing: messages and timers. The frame may be a little later than the
-    /// moment that was set. If it `is_still`, for reduced motion, messages stand half-way.
+    /// Draws the messages and timers, in drawing units. The frame may be slightly later than the one passed to
+    /// `set`. If `is_still` is set for reduced motion, messages are drawn halfway along their paths.
     pub fn paint(&self, pen: &mut impl Pen, sight: &Sight, is_still: bool) {
         if sight.view == View::Scene && self.places.bodies.len() == sight.frame.nodes.len() {
             self.arrows.paint(pen, sight, &self.places, is_still);
         }
     }
 
-    /// The whole picture of the moment that was set, with its messages, in pixels.
+    /// Returns the complete diagram, including its messages, as a still image in pixel coordinates.
     #[must_use]
     pub fn still(&self, sight: &Sight) -> Shape {
         let (drawing, mut strokes) = (&self.drawing, super::svg::Strokes::default());
@@ -425,7 +430,8 @@ impl Stage {
         &self.arrows.all
     }
 
-    /// The message, wall or link at a point, in pixels. Links need not be drawn to be found.
+    /// Returns the message, partition line or link at a point given in pixels. Links are found even if they are not
+    /// drawn.
     #[must_use]
     pub fn at(&self, sight: &Sight, is_still: bool, (x, y): (f64, f64)) -> Option<Target> {
         let Places { zoom, bodies, wall, .. } = &self.places;
@@ -461,7 +467,7 @@ impl Stage {
         message.or_else(wall).or_else(link)
     }
 
-    /// The area of a target in pixels: left, top, width and height.
+    /// Returns a target's bounds in pixels, as left, top, width and height.
     #[must_use]
     pub fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
         let places = &self.places;
@@ -492,7 +498,7 @@ impl Stage {
         self.places.sites.iter().find(|(own, _)| *own == site).map(|(_, area)| *area)
     }
 
-    /// The node, or else the site, whose area has a point, in pixels.
+    /// Returns the node at a point given in pixels, or the site there if there is no node.
     #[must_use]
     pub fn under(&self, (x, y): (f64, f64)) -> Option<Target> {
         let Places { zoom, bodies, sites, .. } = &self.places;
@@ -510,7 +516,7 @@ impl Stage {
         (body.x * self.places.zoom, body.y * self.places.zoom)
     }
 
-    /// The nodes on one side of the line through two points, in pixels.
+    /// Returns the nodes to the left of the line from `from` to `to`, which are given in pixels.
     #[must_use]
     pub fn beside(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
         let is_left = |node: &NodeId| {
@@ -520,7 +526,7 @@ impl Stage {
         NodeId::all(self.places.bodies.len()).filter(is_left).collect()
     }
 
-    /// The sides of the partition on show; empty if there is none.
+    /// Returns the sides of the displayed partition, or an empty list if there is none.
     #[must_use]
     pub fn sides(&self) -> Vec<NodeSet> {
         self.scene.sides.iter().map(|side| side.nodes).collect()
@@ -528,19 +534,18 @@ impl Stage {
 }
 
 impl Drawing {
-    /// The shapes of the things that can be seen.
     pub(super) fn bodies(&self) -> Vec<Shape> {
         let is_seen = |thing: &&Thing| matches!(thing.target, Target::Node(_) | Target::Client(_));
         self.things.iter().filter(is_seen).map(|thing| thing.shape.clone()).collect()
     }
 
-    /// Some of its shapes as a group that is measured in pixels.
+    /// Wraps shapes in a group that scales drawing units to pixels.
     pub(super) fn scaled(&self, shapes: Vec<Shape>) -> Shape {
         Shape::group("", shapes).with("transform", format!("scale({:.4})", self.zoom))
     }
 }
 
-/// A drawing that is being made.
+/// Builds the `Drawing` of a scene.
 struct Sheet<'a> {
     words: &'a Wording<'a>,
     scene: &'a Scene,
@@ -549,7 +554,7 @@ struct Sheet<'a> {
     drawing: Drawing,
 }
 
-/// The attribute that moves a group to a point.
+/// Adds a transform that translates a shape to the given point.
 pub(super) fn moved(shape: Shape, (x, y): Point) -> Shape {
     shape.with("transform", format!("translate({} {})", round(x), round(y)))
 }

@@ -1,17 +1,18 @@
-//! The smallest parts of a drawing: texts, rectangles, lines and chips.
+//! Drawing primitives: text, rectangles, lines and chips (small rounded labels).
 
 use crate::draw::{Shape, round};
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, direction, shortened, width};
 use crate::view::scene::wording::{Fill, Tag};
 
-/// A text whose middle is at the height of a point. `start` or `end` among its classes aligns it; else it is centred.
+/// Creates text that is vertically centred on a point. It is also centred horizontally, unless `class` includes
+/// `start` or `end`.
 pub(super) fn text(class: &str, (x, y): Point, size: f64, text: impl Into<String>) -> Shape {
     let size = size.max(LEGIBLE);
     Shape::words(format!("sc-text {class}"), (x, y + size * 0.35), text).at([("font-size", size)])
 }
 
 pub(super) fn rect(class: impl Into<String>, area: &Rect, corner: f64) -> Shape {
-    // A small stage can leave less than no room, and SVG refuses a negative size.
+    // In a small diagram the available size can be negative, which SVG does not allow.
     let area = Rect { w: area.w.max(0.0), h: area.h.max(0.0), ..*area };
     let corner = corner.min(area.w / 2.0).min(area.h / 2.0);
     Shape::new("rect", class).at([
@@ -23,7 +24,7 @@ pub(super) fn rect(class: impl Into<String>, area: &Rect, corner: f64) -> Shape 
     ])
 }
 
-/// The path through some points.
+/// Returns the SVG path data for straight lines through the points.
 pub(super) fn way(points: impl IntoIterator<Item = Point>) -> String {
     let step = |(place, (x, y)): (usize, Point)| {
         format!("{}{} {}", if place == 0 { 'M' } else { 'L' }, round(x), round(y))
@@ -31,7 +32,7 @@ pub(super) fn way(points: impl IntoIterator<Item = Point>) -> String {
     points.into_iter().enumerate().map(step).collect()
 }
 
-/// The corners of the head of an arrow from one point to another.
+/// Returns the three corners of the head of an arrow from `from` to `to`.
 pub(super) fn head(from: Point, to: Point) -> [Point; 3] {
     let (x, y) = direction(from, to);
     let corner = |side: f64| (to.0 - 11.0 * x + side * y, to.1 - 11.0 * y - side * x);
@@ -43,13 +44,13 @@ pub(super) fn cross((x, y): Point, half: f64) -> String {
     way([(x - half, y - half), (x + half, y + half)]) + &way([(x + half, y - half), (x - half, y + half)])
 }
 
-/// The size of a chip with a text.
+/// Returns the width and height of a chip (a small rounded label) for the given text and font size.
 pub(super) fn chip_size(text: &str, font: f64) -> Point {
     let font = font.max(LEGIBLE);
     ((width(text, font) + font * if font > LEGIBLE { 1.0 } else { 0.6 }).max(font * 1.8), font * 1.75)
 }
 
-/// The classes of a chip.
+/// Returns a chip's CSS classes.
 pub(super) fn chip_class(tag: &Tag) -> String {
     let fill = match tag.fill {
         Fill::Solid => "solid",
@@ -61,7 +62,7 @@ pub(super) fn chip_class(tag: &Tag) -> String {
     format!("sc-chip {fill} hue-{}", tag.hue)
 }
 
-/// A chip around a point.
+/// Draws a chip centred on a point.
 pub(super) fn chip(tag: &Tag, at: Point, font: f64) -> Shape {
     let area = Rect::at(at, chip_size(&tag.text, font));
     tie(
@@ -70,8 +71,8 @@ pub(super) fn chip(tag: &Tag, at: Point, font: f64) -> Shape {
     )
 }
 
-/// Chips side by side in an area, at a share of its spare width from the left. If they would not fit, they shrink,
-/// and then the last ones are left out.
+/// Draws a row of chips. `alignment` ranges from 0 (left) to 1 (right). If the chips do not fit, they shrink, and
+/// then the last ones are omitted.
 pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Shape> {
     let font = (font * (area.w / chips_width(tags, font)).min(1.0)).max(LEGIBLE);
     let (mut tags, room) = (tags.to_vec(), area.w + 4.0);
@@ -89,7 +90,8 @@ pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Sha
     tags.iter().map(one).collect()
 }
 
-/// The text of a chip that must fit a width. Before it is cut, a ballot loses its node, and then a value its ballot.
+/// Shortens a chip's text to fit a width. Before truncating, drops the node from a ballot, and then the ballot from
+/// a value.
 pub(super) fn abridged(text: &str, font: f64, room: f64) -> String {
     let is_ballot =
         |(round, node): &(&str, &str)| round.parse::<u32>().is_ok() && node.starts_with(char::is_alphabetic);
@@ -105,22 +107,23 @@ pub(super) fn chips_width(tags: &[Tag], font: f64) -> f64 {
     (tags.iter().map(|tag| chip_size(&tag.text, font).0 + font * 0.3).sum::<f64>() - font * 0.3).max(1.0)
 }
 
-/// The font size, up to `font`, at which a text has room; or else the least one.
+/// Returns the largest font size up to `font` at which the text fits, but never less than the minimum legible size.
 pub(super) fn fitted(text: &str, font: f64, room: f64) -> f64 {
     font.min(room / width(text, 1.0).max(0.1)).max(LEGIBLE)
 }
 
-/// Whether a text has room in the smallest letters. Those that are not bold take less than their estimate.
+/// Returns whether the text fits at the minimum font size. Allows for regular-weight text being narrower than the
+/// estimate.
 pub(super) fn has_room(text: &str, room: f64) -> bool {
     width(text, LEGIBLE) * 0.9 <= room
 }
 
-/// A text that shrinks to its room, and is cut if that is not enough.
+/// Creates text that shrinks to fit the available width, and is truncated if it still does not fit.
 pub(super) fn squeezed(class: &str, at: Point, font: f64, room: f64, words: &str) -> Shape {
     text(class, at, fitted(words, font, room), shortened(words, LEGIBLE * 0.9, room))
 }
 
-/// Gives a shape the keys by which a sentence points at it.
+/// Adds the `data-tie` keys that link words in a caption to this shape.
 pub(super) fn tie(shape: Shape, keys: &str) -> Shape {
     if keys.is_empty() { shape } else { shape.with("data-tie", keys) }
 }

@@ -1,60 +1,60 @@
-//! The label placer. A label covers no node and no other label, and avoids lines. It touches what it names, or else has
-//! a callout line to it. A line that would still cross a label is interrupted there.
+//! Places labels so that they cover no node or other label, and avoid lines. A label either touches the element
+//! that it describes or is connected to it by a callout line. Lines that still cross a label are drawn with a gap.
 
 use crate::view::scene::geometry::{Point, Rect, along, distance};
 use std::f64::consts::TAU;
 
-/// The number of directions around an anchor in which a label is tried, and the distances.
+/// The number of directions, and the distances from an anchor, at which positions for a label are tried.
 const DIRECTIONS: u32 = 24;
 const GAPS: [f64; 9] = [0.0, 10.0, 20.0, 32.0, 46.0, 62.0, 82.0, 110.0, 150.0];
-/// The most anchors that are tried.
+/// The maximum number of anchor points to try when placing a label.
 const ANCHORS_MAX: usize = 8;
-/// The distance up to which a label touches its anchor.
+/// A label within this distance counts as touching its anchor.
 const TOUCH: f64 = 3.0;
-/// The distance that lines keep from labels, and the length of the shortest piece of an interrupted line.
+/// The distance that lines keep from labels.
 const CLEARANCE: f64 = 4.0;
 const PIECE_MIN: f64 = 12.0;
 
-/// The costs of a place, as the length of a callout that is equally bad: for having a callout at all, for leaving the
-/// previous place, for hiding a line, and for hiding a wall or the edge of a box.
+/// The penalties for needing a callout, moving from the previous position, covering a line, and covering a
+/// partition line or box edge. Each is expressed as the length of an equally bad callout.
 const CALLOUT: f64 = 25.0;
 const MOVE: f64 = 30.0;
 pub(super) const LINE: f64 = 45.0;
 pub(super) const BORDER: f64 = 160.0;
 
-/// What a label names: an area, and whether it is round. A point of a line has no size.
+/// The bounds of the element that a label describes, and whether it is round. A point on a line has zero size.
 pub(super) type Anchor = (Rect, bool);
 
-/// The place of a label.
+/// The position chosen for a label.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Placement {
     pub area: Rect,
-    /// The line from its anchor to it, unless they touch.
+    /// The line from the anchor to the label, or `None` if they touch.
     pub callout: Option<[Point; 2]>,
 }
 
-/// A straight piece of a line.
+/// A line segment that labels try not to cover.
 #[derive(Clone, Copy)]
 struct Segment {
     ends: [Point; 2],
-    /// The cost of hiding it.
+    /// The penalty for placing a label over this line segment.
     cost: f64,
-    /// The index of the arrow that it belongs to.
+    /// The index of the arrow that the segment belongs to.
     arrow: Option<usize>,
 }
 
-/// What a label asks of its place.
+/// The constraints and preferences for placing a label.
 pub(super) struct Request<'a> {
     pub anchors: &'a [Anchor],
-    /// The greatest distance from an anchor.
+    /// The maximum distance between the label and the element that it describes.
     pub reach: f64,
-    /// The index of the arrow that it names, and so may lie on.
+    /// The index of the arrow that the label describes, which the label may cover.
     pub arrow: Option<usize>,
-    /// Whether it points at its anchor, rather than only standing near it.
+    /// Whether to draw a callout line if the label does not touch its anchor.
     pub has_callout: bool,
-    /// The cost of each step to a smaller size.
+    /// The placement penalty added each time the label falls back to its next smaller size.
     pub shrinking: f64,
-    /// An additional cost of a place, which is never negative.
+    /// An additional cost for a candidate position. It must not be negative.
     pub cost: &'a dyn Fn(&Rect) -> f64,
 }
 
@@ -64,15 +64,15 @@ impl<'a> Request<'a> {
     }
 }
 
-/// The obstacles in a picture.
+/// Tracks the obstacles in a diagram and finds free positions for labels.
 #[derive(Clone, Default)]
 pub(super) struct Room {
     whole: Rect,
-    /// The areas that no label may cover, and those of them that no line may cross either.
+    /// The areas that labels must not cover. `labels` is the subset that lines must not cross either.
     taken: Vec<Rect>,
     labels: Vec<Rect>,
     segments: Vec<Segment>,
-    /// The labels of the previous drawing.
+    /// The bounds of the labels in the previous frame. These positions are preferred, so that labels do not jump.
     previous: Vec<Rect>,
 }
 
@@ -81,7 +81,7 @@ impl Room {
         Self { whole: whole.grown(-2.0), ..Self::default() }
     }
 
-    /// An empty room whose labels prefer the places that they have in this one.
+    /// Creates an empty placer that prefers the label positions of this one.
     pub(super) fn next(&self, whole: Rect) -> Self {
         Self { previous: self.labels.clone(), ..Self::new(whole) }
     }
@@ -90,7 +90,7 @@ impl Room {
         self.taken.push(area);
     }
 
-    /// Takes an area with text in it.
+    /// Reserves an area that contains text, so that lines avoid it too.
     pub(super) fn take_label(&mut self, area: Rect) {
         self.take(area);
         self.labels.push(area);
@@ -100,7 +100,7 @@ impl Room {
         self.segments.push(Segment { ends, cost, arrow });
     }
 
-    /// Adds the edges of a box.
+    /// Registers the four edges of a box as lines that labels should not cover.
     pub(super) fn add_box(&mut self, area: &Rect) {
         for corner in [(area.left(), area.top()), (area.right(), area.bottom())] {
             self.add_line([corner, (area.left(), area.bottom())], BORDER, None);
@@ -108,7 +108,7 @@ impl Room {
         }
     }
 
-    /// Forgets what held only for the moment of the drawing.
+    /// Removes the arrows and the previous label positions, which are valid only while the drawing is built.
     pub(super) fn finish(&mut self) {
         self.previous.clear();
         self.segments.retain(|segment| segment.arrow.is_none());
@@ -127,13 +127,14 @@ impl Room {
         self.whole.contains(point) && self.is_free(&Rect::at(point, (0.0, 0.0)))
     }
 
-    /// Whether an area is free, and no wall, box or callout runs through it.
+    /// Returns whether an area is free and not crossed by a partition line, box edge or callout.
     pub(super) fn is_clear(&self, area: &Rect) -> bool {
         self.is_free(area)
             && !self.segments.iter().any(|line| line.cost >= BORDER && area.is_crossed(line.ends))
     }
 
-    /// Takes the first free place of a size around these points; `None` if there is none.
+    /// Reserves the first free area of the given size that is centred on one of `points`. Returns `None` if none is
+    /// free.
     pub(super) fn first(&mut self, size: Point, points: impl IntoIterator<Item = Point>) -> Option<Rect> {
         let mut areas = points.into_iter().map(|point| Rect::at(point, size).within(&self.whole));
         let free = areas.find(|area| self.is_free(&area.grown(1.0)))?;
@@ -141,17 +142,17 @@ impl Room {
         Some(free)
     }
 
-    /// Takes the best place for a label that comes in several sizes, each worse than the one before. Returns the index of
-    /// the size too; `None` if there is no room for any.
+    /// Finds and reserves the best position for a label. `sizes` lists the label's possible sizes in order of
+    /// preference. Returns the index of the chosen size and the placement, or `None` if no size fits.
     pub(super) fn place(&mut self, sizes: &[Point], request: &Request) -> Option<(usize, Placement)> {
         let (mut best, mut least) = (None, f64::MAX);
         for (form, size) in sizes.iter().enumerate().filter(|(_, size)| size.0 <= self.whole.w) {
             for gap in GAPS.into_iter().filter(|gap| *gap <= request.reach) {
                 let base = form as f64 * request.shrinking;
                 let is_promising = base + if gap > 0.0 { gap + CALLOUT + MOVE } else { 0.0 } < least;
-                // The last step is the anchor's own place, for a label on a line.
+                // The last candidate is directly on the anchor, for a label on a line.
                 let steps = if is_promising { DIRECTIONS + u32::from(gap == 0.0) } else { 0 };
-                // Arrows are many, and have several anchors close together.
+                // Try fewer directions for arrows, because there are many and each has several anchors close together.
                 for step in (0..steps).step_by(if request.arrow.is_some() { 3 } else { 1 }) {
                     let (y, x) = libm::sincos(f64::from(step) / f64::from(DIRECTIONS) * TAU);
                     let (towards, aside) = if step < DIRECTIONS { ((x, y), 12.0) } else { ((0.0, 0.0), 0.0) };
@@ -181,7 +182,7 @@ impl Room {
         best.inspect(|(_, placement)| self.occupy(placement))
     }
 
-    /// Takes the place that the label of an arrow had before, if that is still possible.
+    /// Reserves the previous position of an arrow's label. Returns `false` if that position is no longer usable.
     pub(super) fn keep(&mut self, placement: &Placement) -> bool {
         let is_kept =
             self.is_free(&placement.area) && self.cost(placement, placement.area.centre(), None).is_finite();
@@ -198,14 +199,15 @@ impl Room {
         }
     }
 
-    /// The cost of a free place; infinite if its callout would cross anything but the body at `origin`.
+    /// Returns the penalty for placing a label at an unoccupied position. It is infinite if the label's callout
+    /// line would cross anything other than the shape at `origin`.
     fn cost(&self, Placement { area, callout }: &Placement, origin: Point, arrow: Option<usize>) -> f64 {
         if callout.is_some_and(|ends| {
             self.taken.iter().any(|taken| taken.is_crossed(ends) && taken.centre() != origin)
         }) {
             return f64::INFINITY;
         }
-        // A caption of one line would read as a part of the words beside it.
+        // A one-line caption could be misread as a continuation of the text next to it.
         let is_short = arrow.is_none() && area.h < 28.0;
         let widened = Rect { w: area.w + 28.0, ..*area };
         let mut cost =
@@ -220,7 +222,7 @@ impl Room {
         cost
     }
 
-    /// The pieces of a line that cross no label, as ranges of its parameter, which runs from 0 to 1.
+    /// Returns the parts of a curve that cross no label, as ranges of its parameter from 0 to 1.
     pub(super) fn pieces(&self, length: f64, at: &dyn Fn(f64) -> Point) -> Vec<(f64, f64)> {
         let (steps, mut pieces, mut start) = ((length / 4.0) as u32 + 1, Vec::new(), 0);
         let share = |step: u32| f64::from(step) / f64::from(steps);
@@ -236,14 +238,14 @@ impl Room {
         pieces
     }
 
-    /// Anchors along a line, from its middle outwards, where nothing hides it.
+    /// Returns uncovered anchor points along a line, ordered from its middle outwards.
     pub(super) fn anchors(&self, at: &dyn Fn(f64) -> Point) -> Vec<Anchor> {
         let anchors = [0.5, 0.38, 0.62, 0.22, 0.78].map(|share| (Rect::at(at(share), (0.0, 0.0)), false));
         anchors.into_iter().filter(|(spot, _)| self.is_free(spot)).collect()
     }
 }
 
-/// The area of a size at a distance from an anchor, in a direction.
+/// Returns a rectangle of the given size, offset from an anchor by `gap` in the given direction.
 fn beside((anchor, is_round): &Anchor, (x, y): Point, gap: f64, size: Point) -> Rect {
     let [u, v] = [x, y].map(|part| (part * 1.42).clamp(-1.0, 1.0));
     let (a, b) = if *is_round { (x, y) } else { (u, v) };
@@ -251,7 +253,7 @@ fn beside((anchor, is_round): &Anchor, (x, y): Point, gap: f64, size: Point) -> 
     Rect::at((anchor.x + offset.0, anchor.y + offset.1), size)
 }
 
-/// The shortest line from an anchor to a label, unless they touch. Both have round corners.
+/// Returns the shortest line from an anchor to a label, allowing for rounded corners, or `None` if they touch.
 fn callout((anchor, is_round): &Anchor, area: &Rect) -> Option<[Point; 2]> {
     let radius = (anchor.h / 2.0).min(if *is_round { f64::MAX } else { 22.0 });
     let to = area.grown(-1.5).nearest(anchor.centre());

@@ -15,19 +15,20 @@ use crate::view::scene::wording::Wording;
 use crate::view::scene::{Crew, Scene};
 
 const FONT: f64 = 15.0;
-/// The greatest distance between two nodes with short names, and the share of it that a node fills.
+/// The maximum distance between two nodes with short names, and the fraction of that distance that a node fills.
 const PITCH: f64 = 84.0;
 const FILLED: f64 = 0.8;
-/// The height of the part of a band that reaches out to its caption.
+/// How far a quorum's band extends from the row towards its caption.
 const REACH: f64 = 34.0;
-/// The thickness of the bar that joins the parts of a band.
+/// The thickness of the bar that joins the parts of a quorum's coloured band when its members are not adjacent.
 const BRIDGE: f64 = 7.0;
-/// The height of the checkboxes at the end of a band.
+/// The height in pixels of the checkboxes that toggle the nodes' membership in a quorum.
 const CHECKBOX: f64 = 36.0;
-/// The greatest diameter of a node, relative to that of the lightest voter.
+/// The maximum diameter of a node, relative to the voter with the lowest weight.
 const HEAVIEST: f64 = 2.5;
 
-/// The positions and the drawing; `None` if the nodes have an arrangement of their own, or their names do not fit.
+/// Draws the nodes in one row, with a coloured band behind each quorum. Returns `None` if the nodes need a
+/// different arrangement or their names do not fit.
 pub(super) fn draw(words: &Wording, scene: &Scene, size: Point) -> Option<(Places, Drawing)> {
     let quorums = &scene.quorums;
     let is_free = scene.groups.iter().all(|crew| matches!(crew.group.places, Pattern::Ring | Pattern::Line));
@@ -77,20 +78,20 @@ fn place(scene: &Scene, size: Point) -> Places {
 }
 
 impl Sheet<'_> {
-    /// The area of some neighbours, up to the middle of the gaps beside them.
+    /// Returns the bounding box of adjacent nodes, extended halfway into the gaps on both sides.
     fn span(&self, nodes: NodeSet) -> Option<Rect> {
         let margin = self.places.sizes.radius * (1.0 / FILLED - 1.0) - 0.5;
         nodes.iter().map(|node| self.places.body(node).grown(margin)).reduce(Rect::with)
     }
 
-    /// The area of each run of neighbours among some nodes.
+    /// Returns one bounding box for each run of adjacent nodes in `nodes`.
     fn spans(&self, nodes: NodeSet) -> Vec<Rect> {
         let nodes: Vec<NodeId> = nodes.iter().collect();
         let runs = nodes.chunk_by(|node, next| node.index() + 1 == next.index());
         runs.filter_map(|run| self.span(run.iter().copied().collect())).collect()
     }
 
-    /// Writes a line at a point, or further down if that is taken.
+    /// Draws a line of text at a point, or further down if that position is occupied.
     fn write(&mut self, colour: &str, class: &str, (x, y): Point, font: f64, line: &str) {
         let font = fitted(line, font, self.places.size.0 - 8.0);
         let spots = [0.0, 1.4, 2.8].map(|down| (x, y + down * font));
@@ -101,7 +102,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The first quorum has its caption above the row, and the second below.
+    /// Draws a band for each quorum. The first quorum's caption goes above the row, and the second's below.
     fn bands(&mut self) {
         let (quorums, colon) = (&self.scene.quorums, self.words.lang.marks().colon);
         let row = self.span(NodeSet::full(self.scene.actors.len())).unwrap_or_default();
@@ -138,7 +139,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// A checkbox for each node, which puts it into a group.
+    /// Draws a checkbox for each node that toggles its membership in a group.
     fn checkboxes(&mut self, index: usize, group: &Quorum, y: f64) {
         for actor in &self.scene.actors {
             let (Rect { x, w, .. }, is_member) =
@@ -158,7 +159,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Marks the nodes that are in both quorums, or the gap between these.
+    /// Marks the nodes that are in both quorums, or the gap between disjoint quorums.
     fn overlap(&mut self) {
         let (quorums, lang) = (&self.scene.quorums, self.words.lang);
         let label = said!(lang, "in both");
@@ -184,7 +185,7 @@ impl Sheet<'_> {
         self.drawing.spoken.push(label);
     }
 
-    /// Writes the remarks on the whole cluster at the lower edge.
+    /// Draws the notes about the whole cluster at the bottom edge.
     fn remarks(&mut self) {
         let (quorums, (wide, mut y)) = (&self.scene.quorums, self.places.size);
         let notes = quorums.notes.iter().rev().map(|(note, _)| (note, "bad bold"));
@@ -195,11 +196,11 @@ impl Sheet<'_> {
         }
     }
 
-    /// Neighbours with the same role share one label.
+    /// Labels the nodes with their roles. Adjacent nodes with the same role share one label.
     fn roles(&mut self) {
         let actors = &self.scene.actors;
         let order: Vec<NodeId> = NodeId::all(actors.len()).collect();
-        // A group that takes no part in the quorums is named instead.
+        // Nodes without a role get their group's title if the group is not part of any quorum.
         let Scene { groups, quorums, .. } = self.scene;
         let is_apart =
             |crew: &&Crew| quorums.shown.iter().all(|quorum| quorum.members.and(crew.group.nodes).is_empty());

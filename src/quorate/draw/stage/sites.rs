@@ -7,7 +7,7 @@ use crate::model::said;
 use crate::view::scene::geometry::{LEGIBLE, Rect, along, direction, width};
 
 impl Sheet<'_> {
-    /// The boxes and their links, and the things among them. The title of a box, and a link, can be tapped.
+    /// Draws the sites' boxes and links. Also returns the interactive items, which are the links and the boxes' titles.
     pub(super) fn sites(&mut self) -> (Vec<Shape>, Vec<Thing>) {
         let (font, lang) = (self.places.sizes.font + 1.0, self.words.lang);
         let (mut shapes, mut things) = (Vec::new(), Vec::new());
@@ -76,7 +76,7 @@ impl Sheet<'_> {
                     self.room.take_label(note);
                 }
             }
-            // In a figure, the whole head of the box is the button.
+            // In a figure, the box's whole header is the button.
             let head = Rect::between((area.left(), area.top() - 4.0), (area.right(), title.bottom() + 2.0));
             let shape = Shape::group(
                 "",
@@ -87,7 +87,7 @@ impl Sheet<'_> {
         (shapes, things)
     }
 
-    /// The link between the outer boxes of a row, which passes below the one between them.
+    /// Draws the link between the outer two sites in a row of three, routed below the middle site.
     fn bypass(&mut self, [one, other]: [&Rect; 2], latency: &str) -> [Shape; 2] {
         let (font, y) = (self.places.sizes.font, one.bottom() + 12.0);
         let label = Rect::at((one.x.midpoint(other.x), y + font * 0.7), (width(latency, font), font));

@@ -27,7 +27,7 @@ impl Sheet<'_> {
 
     fn stake_bar(&mut self, bar: &Bar, row: &Rect) -> Shape {
         let font = (self.places.sizes.font - 1.0).max(LEGIBLE);
-        // If there is room, the mark of the quorum has its number below it.
+        // If there is room, show the quorum threshold's value below its tick.
         let foot = if row.h > 62.0 { font * 1.7 } else { 5.0 };
         let (line, top) = (row.top() + font * 0.7, row.top() + font * 1.55);
         let track = Rect::between((row.left(), top), (row.right(), (row.bottom() - foot).min(top + 34.0)));
@@ -50,7 +50,7 @@ impl Sheet<'_> {
             x += wide;
         }
         let mark = track.left() + bar.needed.0 * track.w;
-        // The mark leaves the middle free, where a name may be.
+        // The threshold tick has a gap in the middle, because a name may be there.
         let ends = [(track.top() - 3.0, track.top() + 4.0), (track.bottom() - 4.0, track.bottom() + 4.0)];
         inside
             .push(Shape::path("sc-needed", ends.map(|(from, to)| way([(mark, from), (mark, to)])).concat()));

@@ -1,4 +1,4 @@
-//! Ties a sentence to the picture: finds the nodes, values and epochs in it that the scene shows.
+//! Links a caption to the diagram by finding the nodes, values and epochs that appear in both.
 
 use super::Sight;
 use crate::model::NodeId;
@@ -7,20 +7,20 @@ use crate::view::scene::aside::{Aside, Slot};
 use crate::view::scene::wording::{Tag, Wording};
 use std::ops::Range;
 
-/// A piece of a sentence that stands for something in the picture.
+/// A part of a sentence that refers to an element of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tie {
-    /// Its place in the sentence.
+    /// The byte range in the sentence.
     pub range: Range<usize>,
-    /// The word that the shapes of that thing have in their attribute `data-tie`.
+    /// The key that the element's shapes have in their `data-tie` attribute.
     pub key: String,
-    /// Its colour in the picture.
+    /// The element's colour in the diagram.
     pub hue: u8,
 }
 
-/// The ties of a sentence that has the nodes' names, in order: names, values in quotation marks, and numbers after the
-/// protocol's word for an epoch.
+/// Finds the node names, quoted values and epoch numbers (such as "term 2") in a sentence, in order. The sentence
+/// must already use the nodes' display names.
 #[must_use]
 pub fn tied(sentence: &str, sight: &Sight) -> Vec<Tie> {
     let words = Wording::new(sight.run, sight.layout, sight.lang);
@@ -57,7 +57,7 @@ pub fn tied(sentence: &str, sight: &Sight) -> Vec<Tie> {
             );
         }
     }
-    // Of ties that overlap, the first and longest stays.
+    // If mentions overlap, keep the earliest, and then the longest.
     ties.sort_by_cached_key(|tie| {
         (tie.range.start as u64) << 32 | u64::from(u32::MAX - tie.range.end as u32)
     });
@@ -65,7 +65,7 @@ pub fn tied(sentence: &str, sight: &Sight) -> Vec<Tie> {
     ties
 }
 
-/// All chips of a scene.
+/// Returns all chips (small value labels) on a scene's node cards, group footers and logs.
 fn tags(scene: &Scene) -> Vec<&Tag> {
     let lines = scene
         .actors

@@ -1,4 +1,4 @@
-//! Draws the feet of shards that keep versions, and the line of a snapshot through them.
+//! Draws the footers of shards that store multiple versions, and the line that marks a snapshot across them.
 
 use super::Sheet;
 use super::parts::{chip, chip_size, chips, chips_width, text, way};
@@ -8,17 +8,18 @@ use crate::view::scene::actors::Line;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::scene::wording::{Fill, Tag};
 
-/// The share of a shard's width that lies before the line.
+/// The fraction of a shard's width that lies to the left of the snapshot line.
 const BEFORE: f64 = 0.6;
-/// The room between the line and a version.
+/// The gap between the snapshot line and a version.
 const GAP: f64 = 7.0;
 
 impl Sheet<'_> {
-    /// The rows stand from the bottom up, so that the line leaves the box, and the log is the first to give way.
+    /// Draws each shard's versions. Rows are stacked from the bottom up, so that the snapshot line can leave the
+    /// box and the log is dropped first if space is short.
     pub(super) fn versions(&mut self) -> Vec<Shape> {
         let (sizes, mut shapes) = (self.places.sizes, Vec::new());
         let (high, font) = (sizes.row + 3.0, (sizes.font - 2.0).max(LEGIBLE));
-        // Where the line has left the shard before, and the right edge of that shard.
+        // The previous shard's snapshot tag, the point where the line left that shard, and the shard's right edge.
         let mut last: Option<(&Tag, Point, f64)> = None;
         let mut leftmost = f64::MAX;
         for (crew, area) in self.scene.groups.iter().zip(&self.places.groups).filter(|(_, area)| area.w > 0.0)
@@ -59,7 +60,7 @@ impl Sheet<'_> {
         }
         if let Some(area) = self.places.groups.iter().find(|area| area.w > 0.0) {
             let legend = said!(self.words.lang, "value @ commit timestamp");
-            // Letters that are not bold take less than their estimate.
+            // Regular-weight text is narrower than the estimate.
             let wide = width(&legend, LEGIBLE) * 0.92;
             let at = ((area.left() + sizes.inset).min(leftmost - wide - 3.0).max(0.0), area.bottom() + 6.5);
             self.room.take_label(Rect::at((at.0 + wide / 2.0, at.1), (wide, LEGIBLE)));
@@ -68,7 +69,7 @@ impl Sheet<'_> {
         shapes
     }
 
-    /// A row, with the line from `end` up through it in place of the tag at `cut`.
+    /// Draws a row of versions. The tag at index `cut` is replaced by the snapshot line, which runs up from `end`.
     fn cut_line(&self, line: &Line, cut: Option<usize>, row: &Rect, end: Point) -> Vec<Shape> {
         let Some(cut) = cut else { return self.line(line, row) };
         let (mut before, flag, after) = (line.tags[..cut].to_vec(), &line.tags[cut], &line.tags[cut + 1..]);
@@ -87,7 +88,7 @@ impl Sheet<'_> {
     }
 }
 
-/// A piece of the line of a snapshot; dashed while the read waits.
+/// Draws part of a snapshot line, which is dashed while the read is waiting.
 fn stroke<const N: usize>(flag: &Tag, points: [Point; N]) -> Shape {
     let dashed = if flag.fill == Fill::Dashed { " dashed" } else { "" };
     Shape::path(format!("sc-snapshot hue-{}{dashed}", flag.hue), way(points))

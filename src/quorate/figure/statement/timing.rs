@@ -8,11 +8,12 @@ use crate::scenario::{View, Words, words};
 use crate::sim::Intervention;
 use crate::verdict::{Outage, Outcome, Request, RunResult, Service, Tenure};
 
-/// The most values of a control that each have room for their own latency in the outcome bar.
+/// The outcome bar shows a latency for each value only if the control has at most this many values.
 const TIMED_MAX: usize = 6;
 
 impl Run<'_> {
-    /// Replaces a `stoppage` with the election behind it, or with what it means for the only request.
+    /// Makes a general statement that writes stop more specific, by describing the split vote that caused the
+    /// outage or its effect on the run's only request.
     pub(super) fn in_detail(&self, stoppage: Statement) -> Statement {
         let summary = self.summary;
         let outage = summary.outages.iter().find(|outage| outage.covers(stoppage.at));
@@ -36,7 +37,7 @@ impl Run<'_> {
         self.transaction(outage, &stoppage).or_else(split).or_else(write).unwrap_or(stoppage)
     }
 
-    /// A transaction that an outage blocks, or the only one if it ends in spite of the outage.
+    /// Describes a transaction that an outage blocks, or the run's only transaction if it completes despite the outage.
     fn transaction(&self, outage: &Outage, stoppage: &Statement) -> Option<Statement> {
         let (summary, at) = (self.summary, stoppage.at);
         if let Some(doubt) = self.causes.doubt(outage.from(), at) {
@@ -62,8 +63,8 @@ impl Run<'_> {
         Some(Statement { sentence, label, at, tone: PLAIN })
     }
 
-    /// The latency of the slowest write during a fault, or else of the last write, if the figure is about delays and no
-    /// request fails.
+    /// Describes the latency of the slowest write during a fault, or otherwise of the last write. Returns `None`
+    /// unless the figure is about delays and no request fails.
     pub(super) fn latency(&self) -> Option<Statement> {
         let (summary, control, view) = (self.summary, self.figure.control(), self.figure.view());
         let writes = summary.requests.iter().filter(|request| request.is_write());
@@ -115,19 +116,20 @@ impl Run<'_> {
         Some(Statement { sentence, label, at, tone: GOOD })
     }
 
-    /// Whether the writer fires or postpones a timer.
+    /// Returns whether the scenario has a manual action that fires or postpones a timer.
     fn has_staged_timer(&self) -> bool {
         let is_timer =
             |act: &Intervention| matches!(act, Intervention::Timeout { .. } | Intervention::PutOff { .. });
         self.scenario.interventions.iter().any(is_timer)
     }
 
-    /// The start of the first fault, or else of the run.
+    /// Returns the start time of the first fault, or time zero if there are no faults.
     fn first_fault(&self) -> Time {
         self.summary.impairments.iter().map(|fault| fault.from).min().unwrap_or(Time(0))
     }
 
-    /// A split vote in a run that is about its election, because it has no requests or its timers are staged.
+    /// Describes a split vote if the run focuses on its election, which means that it has no requests or controls
+    /// its timers manually.
     pub(super) fn split_vote(&self) -> Option<Statement> {
         let summary = self.summary;
         if summary.shards.len() > 1 || !(summary.requests.is_empty() || self.has_staged_timer()) {
@@ -140,7 +142,8 @@ impl Run<'_> {
         Some(Statement { sentence, label: words!("split vote"), at, tone: MILD })
     }
 
-    /// The last election of a run without requests. Unless its timers are staged, a run with faults is about downtime instead.
+    /// Describes the last election of a run without requests. Returns `None` for a run with faults and no manual
+    /// timer actions, because such a run is about downtime instead.
     pub(super) fn election(&self) -> Option<Statement> {
         let summary = self.summary;
         let is_wanted = summary.shards.len() == 1

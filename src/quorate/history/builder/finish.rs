@@ -1,4 +1,4 @@
-//! Finishes a history: chooses its model and its initial value, and refuses operations that do not fit them.
+//! Finishes a history by choosing its model and initial value, and rejects operations that are incompatible with them.
 
 use super::{Builder, Draft, Function, neither, not_the_same};
 use crate::check::linear::{Answer, Datum, Doing, Model, Object, Texts};
@@ -11,7 +11,7 @@ use crate::scenario::words;
 use std::collections::BTreeMap;
 
 impl Draft {
-    /// The value that the operation read, and the line that has it.
+    /// Returns the value that a read returned, and the line of its reply.
     fn read(&self) -> Option<(Datum, u32)> {
         match (self.call.doing, self.call.returned, self.lines.1) {
             (Doing::Read, Some((_, Answer::Value(value))), Some(line)) => Some((value, line)),
@@ -21,7 +21,7 @@ impl Draft {
 }
 
 impl Builder {
-    /// Finishes the history. Without a given model, the one that fits the operations is used.
+    /// Finishes the history. If no model is specified, one is inferred from the operations.
     pub(in crate::history) fn finish(
         mut self,
         format: Format,
@@ -43,7 +43,7 @@ impl Builder {
         let mut initial = match (&options.initial, &total) {
             (None | Some(None), Some(Total::Counter)) => Some("0"),
             (Some(initial), _) => initial.as_deref(),
-            // Porcupine's maps hold empty texts.
+            // In Porcupine's maps, every key starts as the empty string.
             (None, _) => (self.is_map && format == Format::Knossos).then_some(""),
         };
         match (initial, &total) {
@@ -133,7 +133,8 @@ impl Builder {
         }
     }
 
-    /// The kind of an object that is added to; `None` for a set that is asked for single values.
+    /// Determines whether an object with `add` operations is a counter or a set that is read as a whole. Returns
+    /// `None` for a set that is queried one element at a time.
     fn total(&self, options: &Options) -> Result<Option<Total>, BadHistory> {
         if !options.is_counter && self.has(&[Function::Remove, Function::Contains]) {
             return self.echo.map_or(Ok(None), |line| Err(neither(line, Function::Add)));
@@ -157,7 +158,7 @@ impl Builder {
         Ok(Some(Total::Counter))
     }
 
-    /// Refuses the first value that is no whole number, or with which a counter could exceed 128 bits.
+    /// Rejects the first value that is not an integer or that could overflow a 128-bit counter.
     fn fits_counter(&self, initial: &str) -> Result<(), BadHistory> {
         let initial: i128 = initial.parse().map_err(|_| {
             BadHistory::whole(words!(
@@ -195,7 +196,7 @@ impl Builder {
         Ok(())
     }
 
-    /// Refuses the first operation that the object does not have, or whose answer it cannot give.
+    /// Rejects the first operation that the model does not support, or whose reply is impossible in the model.
     fn fits(&self, model: Model, total: Option<&Total>) -> Result<(), BadHistory> {
         let takes = |doing: Doing| match total {
             Some(Total::Set(_) | Total::Counter) => matches!(doing, Doing::Add(_) | Doing::Read),
@@ -234,7 +235,7 @@ impl Builder {
         }
     }
 
-    /// Makes every value a plain text, as they are when they are appended to each other.
+    /// Removes the quotes from every value, so that appended values can be concatenated as plain text.
     fn unquote(&mut self) -> Result<(), BadHistory> {
         let old = std::mem::take(&mut self.texts);
         let texts: &mut Texts = &mut self.texts;

@@ -1,4 +1,4 @@
-//! Turns the events of a history, one after the other, into calls.
+//! Builds a history's calls by pairing invocation events with their responses.
 
 mod finish;
 
@@ -9,17 +9,17 @@ use crate::scenario::words;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// How an operation begins or ends.
+/// An event's `type`, which says whether an operation starts or how it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Type {
     Invoke,
-    /// It took effect.
+    /// The operation took effect.
     Ok,
-    /// It took effect but changed nothing: a compare-and-set found another value, or the lock was held.
+    /// The operation completed but changed nothing, because a compare-and-set found another value or the lock was held.
     Differs,
-    /// It did not take effect.
+    /// The operation did not take effect.
     Fail,
-    /// It may have taken effect.
+    /// The operation may or may not have taken effect.
     Info,
 }
 
@@ -36,7 +36,7 @@ impl Type {
     }
 }
 
-/// The name of an operation.
+/// The kind of operation, which is an event's `f` field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Function {
     Read,
@@ -55,7 +55,7 @@ pub(super) enum Function {
 }
 
 impl Function {
-    /// The name in our own format.
+    /// Returns the operation's name in Quorate's own format.
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Read => "read",
@@ -93,24 +93,22 @@ impl Function {
         })
     }
 
-    /// Whether the operation is answered by `true` or `false`.
     const fn is_question(self) -> bool {
         matches!(self, Self::Add | Self::Remove | Self::Contains)
     }
 }
 
-/// The value of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Given<'a> {
     Nothing,
     One(Cow<'a, str>),
     /// The expected and the new value of a compare-and-set.
     Two(Option<Cow<'a, str>>, Option<Cow<'a, str>>),
-    /// The values of a set.
+    /// The elements of a set.
     Many(Vec<Cow<'a, str>>),
 }
 
-/// An event of a history.
+/// An invocation or response, after its value has been interpreted.
 #[derive(Clone, Debug)]
 pub(super) struct Event<'a> {
     pub(super) line: u32,
@@ -119,13 +117,13 @@ pub(super) struct Event<'a> {
     pub(super) function: Function,
     pub(super) key: Option<Cow<'a, str>>,
     pub(super) given: Given<'a>,
-    /// The version of the register that an answer names.
+    /// The register version that a reply reports.
     pub(super) version: Option<u64>,
-    /// Whether it is a transaction, in which a read of nil means that nothing was there.
+    /// Whether the event is a transaction, in which reading nil means that the key is absent.
     pub(super) is_txn: bool,
 }
 
-/// A call, with its lines in the file.
+/// A client operation in a history that is still being parsed, with the line numbers of its invocation and response.
 struct Draft {
     call: Call,
     function: Function,
@@ -134,7 +132,7 @@ struct Draft {
     void: bool,
 }
 
-/// The refusal of an answer that repeats other values than its call had.
+/// Returns the error for a reply whose values differ from those of its call.
 fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
     let name = function.name();
     BadHistory::at(
@@ -147,7 +145,7 @@ fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
     )
 }
 
-/// The answer of a set: whether the value was added, removed or present.
+/// Parses the boolean result of a set operation, which says whether the value was added, removed or present.
 fn yes_or_no(line: u32, function: Function, given: &Given<'_>) -> Result<Answer, BadHistory> {
     match given {
         Given::One(answer) if answer == "true" => Ok(Answer::Done),
@@ -156,38 +154,39 @@ fn yes_or_no(line: u32, function: Function, given: &Given<'_>) -> Result<Answer,
     }
 }
 
-/// The refusal of an answer that is neither `true` nor `false`.
+/// Returns the error for a result that is neither `true` nor `false`.
 fn neither(line: u32, function: Function) -> BadHistory {
     let name = function.name();
     BadHistory::at(line, words!("the result of {name} must be true or false", name))
 }
 
-/// Builds calls from events.
+/// Builds a history by pairing each invocation event with its response.
 pub(super) struct Builder {
     texts: Texts,
     processes: Texts,
     keys: Texts,
     nodes: Texts,
-    /// The node that each line names, if it does.
+    /// The line number and node index for each input line that names a node.
     node_lines: Vec<(u32, u32)>,
     drafts: Vec<Draft>,
-    /// The functions of all drafts, one bit each.
+    /// A bit set of the operation names that occur in the draft calls.
     functions: u16,
     /// For each process, the index of its pending call.
     open: Vec<Option<usize>>,
     /// The number of events so far, which serves as the time.
     clock: u64,
-    /// Whether the answer `nil` to a read means that the result is unknown.
+    /// Whether a read that returns `nil` has an unknown result.
     nil_is_unknown: bool,
-    /// Whether the operations have names that are typical of maps.
+    /// Whether the history uses `get`, `put` or `append`, which suggests a key-value store.
     is_map: bool,
-    /// The sorted numbers of the values that each read of a set found, by the index of its draft.
+    /// The sorted IDs of the values that each read of a set returned, keyed by the index of the draft call.
     sets: BTreeMap<usize, Vec<u32>>,
-    /// The version of the register that each answer names, by the index of its draft.
+    /// The register version that each response reports, keyed by the index of the draft call.
     versions: BTreeMap<usize, u64>,
-    /// The first line on which an addition is answered by its own value or none, as Jepsen does.
+    /// The first line on which the response to an `add` repeats the added value or has no value, as in Jepsen
+    /// histories.
     echo: Option<u32>,
-    /// The first field that was not understood in a call without a key.
+    /// The first unrecognised field in a call without a key.
     ignored: Option<String>,
 }
 
@@ -212,7 +211,7 @@ impl Builder {
         }
     }
 
-    /// The operation with this name.
+    /// Parses an operation's name, and records whether the name implies a key-value map.
     pub(super) fn function(&mut self, line: u32, name: &str) -> Result<Function, BadHistory> {
         self.is_map |= matches!(name, "get" | "put" | "append");
         Function::named(name).ok_or_else(|| {
@@ -224,18 +223,18 @@ impl Builder {
         })
     }
 
-    /// The operation that a process has called, and that has not ended.
+    /// Returns the operation that a process has invoked and that has not yet returned.
     pub(super) fn pending(&self, process: &str) -> Option<Function> {
         let place = (*self.open.get(self.processes.find(process)? as usize)?)?;
         Some(self.drafts[place].function)
     }
 
-    /// Notes a field that was not understood, and that may have been meant as the key.
+    /// Records an unrecognised field, which may have been intended as the key.
     pub(super) fn ignore(&mut self, field: &str) {
         self.ignored.get_or_insert_with(|| quoted(field));
     }
 
-    /// Notes the node that a line names.
+    /// Records the node that an input line names.
     pub(super) fn locate(&mut self, line: u32, node: &str) {
         self.node_lines.push((line, self.nodes.number(node)));
     }
@@ -248,12 +247,11 @@ impl Builder {
         text.map_or(Datum::NIL, |text| self.datum(text))
     }
 
-    /// Counts an event that is not a client's.
+    /// Advances the logical clock past an event that does not come from a client.
     pub(super) fn skip(&mut self) {
         self.clock += 1;
     }
 
-    /// Adds the next event.
     pub(super) fn event(&mut self, event: &Event<'_>) -> Result<(), BadHistory> {
         self.clock += 1;
         let process = self.processes.number(event.process) as usize;
@@ -353,10 +351,10 @@ impl Builder {
                 (Doing::Append(_) | Doing::Put(_), Given::Two(..)) | (Doing::Cas { .. }, Given::One(_)) => {
                     false
                 }
-                // For these, only the value in the answer counts, or none at all.
+                // For these operations, the value in the response does not have to match the value in the call.
                 (Doing::Read | Doing::Take | Doing::Write(_) | Doing::Acquire | Doing::Release, _) => true,
                 (Doing::Add(_) | Doing::Remove(_) | Doing::Has(_), _) => true,
-                // No file format has these.
+                // No file format can express these operations.
                 (Doing::Return(_) | Doing::Both { .. } | Doing::Tree(_), _) => true,
             };
             if !is_same {
@@ -426,7 +424,8 @@ impl Builder {
         Ok(())
     }
 
-    /// The answer to the operation of a draft; `None` if it did not take effect or its result is unknown.
+    /// Parses the response to a draft call. Returns `None` if the operation did not take effect or its result is
+    /// unknown.
     fn told(&mut self, event: &Event<'_>, place: usize) -> Result<Option<Answer>, BadHistory> {
         let is_echo = |given: &Given<'_>| match (self.drafts[place].call.doing, given) {
             (Doing::Add(own), Given::One(value)) => {
@@ -439,7 +438,7 @@ impl Builder {
             Type::Differs => Some(Answer::Differs),
             Type::Ok => Some(match (event.function, &event.given) {
                 (Function::Read, Given::Many(values)) => Answer::Value(self.set(place, values)),
-                // A proposal may be answered with another value that was decided.
+                // The response to a proposal may carry a different value, which was decided instead.
                 (Function::Read | Function::Write | Function::Dequeue | Function::Pop, Given::One(value)) => {
                     Answer::Value(self.datum(value))
                 }
@@ -455,7 +454,7 @@ impl Builder {
         })
     }
 
-    /// Keeps the values that the read of a draft found. Returns their set as it is shown.
+    /// Stores the values that a read of a set returned. Returns the interned display text of the set.
     fn set(&mut self, place: usize, values: &[Cow<'_, str>]) -> Datum {
         const SHOWN: usize = 8;
         let mut numbers: Vec<u32> = values.iter().map(|value| self.texts.number(value)).collect();

@@ -1,4 +1,4 @@
-//! Turns the lines of clients into the requests and answers of a trace.
+//! Converts a recording's client events into trace records for requests and replies.
 
 use super::MODEL;
 use super::head::Head;
@@ -13,14 +13,14 @@ use crate::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Span,
 use crate::scenario::{CLIENTS_MAX, KEYS_MAX, Legend, words};
 use crate::sim::Detail;
 
-/// The clients in the lines so far.
+/// Parses client events and tracks the clients seen so far.
 pub(super) struct Clients {
-    /// Refuses the lines that no history may have, such as an answer without a call.
+    /// Rejects events that are invalid in any history, such as a reply without a call.
     history: Builder,
     names: Texts,
     keys: Texts,
     values: Texts,
-    /// The number of each client's latest request, and the node that it asked.
+    /// The sequence number of each client's latest request, and the node that it was sent to.
     latest: [(u32, NodeId); CLIENTS_MAX],
 }
 
@@ -30,7 +30,7 @@ impl Clients {
         Self { history: Builder::new(false), names, keys, values, latest: [(0, NodeId(0)); CLIENTS_MAX] }
     }
 
-    /// The call or the answer in a line, and the node that was asked or has answered.
+    /// Parses a call or reply. Also returns the node that received the call or sent the reply.
     pub(super) fn read(&mut self, line: &Line<'_>, head: &Head) -> Result<(NodeId, Detail), BadHistory> {
         // The line is known to be JSON.
         let object = value::Value::of_json(line.text)
@@ -81,7 +81,7 @@ impl Clients {
         }
     }
 
-    /// The names in the file, unless the history as a whole is refused.
+    /// Validates the whole history and returns the names used in the file.
     pub(super) fn finish(self, nodes: Vec<String>) -> Result<Legend, BadHistory> {
         if !self.names.is_empty() {
             self.history.finish(Format::Jsonl, &Options { model: Some(MODEL), ..Options::default() })?;

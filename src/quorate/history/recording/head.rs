@@ -11,18 +11,16 @@ use std::collections::BTreeSet;
 const FIELDS: [&str; 8] =
     ["recording", "system", "title", "nodes", "epoch", "leaders", "candidates", "boxes"];
 
-/// The description of the system.
+/// The description of the recorded system.
 pub(super) struct Head {
     pub(super) system: String,
     pub(super) title: Option<String>,
     pub(super) nodes: Vec<String>,
     /// The system's word for an epoch, if it has epochs.
     pub(super) epoch: Option<String>,
-    /// The roles in which a node leads.
     pub(super) leaders: Vec<String>,
-    /// The roles in which a node wants to lead.
     pub(super) candidates: Vec<String>,
-    /// The places and names of the nodes.
+    /// The nodes' grouping and names in the diagram.
     pub(super) layout: Layout,
 }
 
@@ -54,12 +52,12 @@ impl Head {
         self.nodes.iter().position(|known| name == known).map(NodeId::at)
     }
 
-    /// The node that a field names.
+    /// Parses a field that names a node.
     pub(super) fn node(&self, line: &Line<'_>, field: &str) -> Result<NodeId, BadHistory> {
         line.read(field, || words!("one of the `nodes` declared on the first line"), |name| self.find(name))
     }
 
-    /// The sides of a partition.
+    /// Parses the sides of a partition from the `groups` field.
     pub(super) fn groups(&self, line: &Line<'_>) -> Result<Vec<NodeSet>, BadHistory> {
         let mut named = NodeSet::EMPTY;
         let group = |names: &Value| {
@@ -73,7 +71,7 @@ impl Head {
     }
 }
 
-/// The nodes' own names, and the boxes around them: `{"Frankfurt": ["n1", "n2"]}`.
+/// Builds the layout from the node names and the `boxes` field, such as `{"Frankfurt": ["n1", "n2"]}`.
 fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
     let mut boxed = NodeSet::EMPTY;
     let mut group = |(title, names): (&String, &Value)| {

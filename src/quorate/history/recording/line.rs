@@ -5,7 +5,6 @@ use crate::model::{Text, Time};
 use crate::scenario::{DURATION_MAX, Words, words};
 use serde_json::{Map, Value};
 
-/// The longest name, in characters.
 pub(crate) const NAME_MAX: usize = 40;
 
 /// A line that holds a JSON object.
@@ -15,7 +14,7 @@ pub(super) struct Line<'a> {
     pub(super) fields: Map<String, Value>,
 }
 
-/// Whether a text can be a name. Names become parts of sentences, in which braces mark values.
+/// Returns whether `text` is a valid name. Braces are forbidden because names are inserted into message templates.
 pub(super) fn is_name(text: &str) -> bool {
     (1..=NAME_MAX).contains(&text.chars().count())
         && !text.contains(|c: char| c.is_control() || c == '{' || c == '}')
@@ -25,7 +24,7 @@ fn name(value: &Value) -> Option<String> {
     value.as_str().filter(|text| is_name(text)).map(str::to_owned)
 }
 
-/// A number that fits into a record of the trace.
+/// Parses an integer that fits in a trace record.
 pub(super) fn whole(value: &Value) -> Option<u32> {
     value.as_u64()?.try_into().ok()
 }
@@ -37,7 +36,7 @@ impl<'a> Line<'a> {
         Ok(Self { number, text, fields })
     }
 
-    /// The refusal of a field that is not `what` it should be.
+    /// Returns the error for a missing or invalid field. `what` describes the valid values.
     pub(super) fn wrong(&self, field: &str, what: Words) -> BadHistory {
         let why = match self.fields.get(field).map(|found| quoted(&found.to_string())) {
             Some(found) => words!("`{field}` must be {what}, not {found}", field, what, found),
@@ -61,7 +60,6 @@ impl<'a> Line<'a> {
         self.fields.get(field).and_then(read).ok_or_else(|| self.wrong(field, what()))
     }
 
-    /// Reads a field that may be left out.
     pub(super) fn maybe<T>(
         &self,
         field: &str,
@@ -79,13 +77,13 @@ impl<'a> Line<'a> {
         self.read(field, what, |list| list.as_array()?.iter().map(name).collect())
     }
 
-    /// The epoch; 0 if there is none.
+    /// Reads the `epoch` field, which defaults to 0.
     pub(super) fn epoch(&self) -> Result<u32, BadHistory> {
         let what = || words!("an integer from 0 to {most}", most = u32::MAX);
         Ok(self.maybe("epoch", |line, field| line.read(field, what, whole))?.unwrap_or(0))
     }
 
-    /// A time that is not before `least`.
+    /// Reads a time in ms, which must not be earlier than `least`.
     pub(super) fn time(&self, field: &str, least: Time) -> Result<Time, BadHistory> {
         self.read(field, || words!("a number of milliseconds"), Value::as_f64)?;
         let most = DURATION_MAX.as_ms();
@@ -97,7 +95,7 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Refuses a line that brings the number of some things above its limit.
+/// Returns an error for this line if `count` exceeds the limit `most`.
 pub(super) fn limit(line: u32, count: usize, most: usize, things: Text) -> Result<(), BadHistory> {
     if count <= most {
         return Ok(());

@@ -1,6 +1,7 @@
-//! Shows keys and values as the file has them, since that is what the nodes' logs have.
+//! Displays keys and values as they are written in the file, so that they match the nodes' own logs.
 //!
-//! The trace keeps its letters, as released exports have them. So does a text that is too long for a picture.
+//! The trace still uses generated letters, because released exports contain them. A key or value that is too long
+//! for the diagram is also shown as letters.
 
 use crate::check::linear::Texts;
 use crate::history::value::unquoted;
@@ -9,12 +10,12 @@ use crate::scenario::Legend;
 use crate::sim::History;
 use crate::verdict::is_wrong_answer;
 
-/// The most characters of a key or value that is shown.
+/// The maximum length of a key or value that is displayed literally.
 const SHOWN_MAX: usize = 16;
 
-/// The texts under which the keys and values of a file are shown.
+/// Returns the display text for each key and value in a file.
 pub(super) fn of(legend: &Legend) -> Literals {
-    // A bare number would be taken for a value.
+    // Put a numeric key in brackets, so that it is not mistaken for a value.
     let key = |text: &str| match unquoted(text) {
         number if number.parse::<f64>().is_ok() => format!("[{text}]"),
         name => name.to_owned(),
@@ -26,7 +27,7 @@ pub(super) fn of(legend: &Legend) -> Literals {
 }
 
 fn shown(all: &Texts, literal: &dyn Fn(&str) -> String, letters: &dyn Fn(u32) -> String) -> Vec<String> {
-    // In a sentence, braces mark values, and `S1` would become the name of a node.
+    // In a message template, braces mark placeholders and `S1` would be replaced by a node's name.
     let fits = |text: &&str| {
         (1..=SHOWN_MAX).contains(&text.chars().count())
             && !text.contains(|c: char| c.is_control() || c == '{' || c == '}')
@@ -40,7 +41,7 @@ fn shown(all: &Texts, literal: &dyn Fn(&str) -> String, letters: &dyn Fn(u32) ->
     (0..all.len() as u32).map(one).collect()
 }
 
-/// A violation whose sentence has the file's keys and values, and names the node that answered.
+/// Returns a copy of a violation whose message uses the file's keys and values and names the node that replied.
 pub(super) fn retold(violation: &Violation, history: &History, literals: &Literals) -> Violation {
     let wrong = history.operations().iter().find(|operation| is_wrong_answer(operation, violation));
     let node = wrong.and_then(|operation| operation.returned).map(|(_, node, _)| node);

@@ -1,11 +1,11 @@
 //! Recordings: runs of real clusters, with their messages, roles and failures as well as their clients' history.
 //!
-//! Problem: pictures, the narrator and the checks are written for simulated runs. Idea: they only know a run as a
-//! [`Cluster`](crate::sim::Cluster). The [`Reader`] turns the lines of a file into the records that the simulator
-//! would write, and the system's names into the description of a protocol. The result is a [`Scenario`] whose run
-//! plays these records. The lines of clients are those of a [history](super).
+//! The diagram, the narrator and the checks are written for simulated runs, but access a run only through
+//! [`Cluster`](crate::sim::Cluster). The [`Reader`] therefore converts a file's lines into the records that the
+//! simulator would write, and the system's names into a protocol description. The result is a [`Scenario`] whose
+//! run replays these records. Client events use the same format as a [history](super).
 //!
-//! What is left out: logs, timers and quorums, and objects other than registers.
+//! Recordings do not support logs, timers, quorums, or objects other than registers.
 //!
 //! `docs/book/en/reference/formats.md` describes the format.
 
@@ -30,20 +30,20 @@ use super::BadHistory;
 use crate::check::linear::Model;
 use crate::scenario::Scenario;
 
-/// The object that the clients of a recorded system use.
+/// The model against which the recorded clients' operations are checked.
 const MODEL: Model = Model::Kv;
 
-/// Whether a file that begins with this text is meant to be a recording, even a broken one.
+/// Returns whether a file that begins with this text is intended as a recording, even if it is malformed.
 #[must_use]
 pub fn is_recording(text: &str) -> bool {
     let first = text.trim_start().lines().next().unwrap_or_default();
     first.split("\"recording\"").skip(1).any(|after| after.trim_start().starts_with(':'))
 }
 
-/// Reads a recording at once.
+/// Parses a complete recording.
 ///
 /// # Errors
-/// If a line is broken. The message names the line and what was expected.
+/// Fails if a line is invalid. The error names the line and what was expected.
 ///
 /// ```
 /// let file = br#"{"recording": 1, "system": "Ping", "nodes": ["east", "west"]}

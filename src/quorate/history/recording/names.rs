@@ -1,4 +1,4 @@
-//! Collects the system's names of roles and messages, and makes the description of a protocol from them.
+//! Collects the recorded system's role and message names, and builds a protocol description from them.
 
 use super::head::Head;
 use super::line::{Line, is_name, limit, whole};
@@ -9,32 +9,31 @@ use crate::model::{
 use crate::scenario::words;
 use std::hash::{Hash, Hasher};
 
-/// The most roles, and the most kinds of messages: a record has one byte for either.
+/// The maximum number of roles, and of message types. A trace record stores each code in one byte.
 pub(crate) const CODES_MAX: usize = 200;
 
 const TONES: [(&str, Tone); 4] =
     [("plain", Tone::Plain), ("routine", Tone::Routine), ("yes", Tone::Yes), ("no", Tone::No)];
 
-/// The role with the code 0, which a node has after it starts and until a line names another.
+/// The role with code 0, which a node has from its start until a `role` event assigns another.
 const RUNNING: RoleWord = RoleWord { id: "running", name: text!("running"), rank: 0 };
 
-/// A kind of message.
 #[derive(PartialEq, Hash)]
 struct Message {
     name: String,
-    /// An index into [`TONES`].
+    /// Whether the message is plain, routine, a yes or a no, as an index into [`TONES`].
     tone: usize,
     facts: Vec<String>,
 }
 
-/// The names in the lines so far, in the order of their codes.
+/// Builds a protocol description from the roles and message types that appear in a recording.
 #[derive(Default, Hash)]
 pub(super) struct Names {
     roles: Vec<String>,
     messages: Vec<Message>,
 }
 
-/// The index of a thing in a list, to which it is added if it is new.
+/// Returns the index of an item in a list, appending the item if it is new.
 fn code<T: PartialEq>(list: &mut Vec<T>, thing: T) -> usize {
     list.iter().position(|known| *known == thing).unwrap_or_else(|| {
         list.push(thing);
@@ -43,14 +42,15 @@ fn code<T: PartialEq>(list: &mut Vec<T>, thing: T) -> usize {
 }
 
 impl Names {
-    /// The code of a line's role, which is also that of the rule that announces it.
+    /// Returns the numeric code for a role name, assigning one if the name is new. The protocol rule that announces
+    /// the role has the same code.
     pub(super) fn role(&mut self, line: &Line<'_>, name: String) -> Result<u8, BadHistory> {
         let code = code(&mut self.roles, name) + 1;
         limit(line.number, code, CODES_MAX, text!("roles"))?;
         Ok(code as u8)
     }
 
-    /// The message of a line, and its kind as in [`Spec::message_kind`].
+    /// Parses a line's message. Also returns its kind, as in [`Spec::message_kind`].
     pub(super) fn message(&mut self, line: &Line<'_>) -> Result<(Fact, u8), BadHistory> {
         let (name, tone) = (line.name("message")?, line.maybe("tone", tone)?.unwrap_or(0));
         let (facts, mut values) = line.maybe("facts", facts)?.unwrap_or_default();
@@ -61,9 +61,9 @@ impl Names {
         Ok((Fact::of(code as u8, &values), kind.unwrap_or(code) as u8))
     }
 
-    /// The description of the system. Like that of any protocol it is never freed; the limits keep it small.
+    /// Builds the system's `Spec`. It is leaked because every `Spec` is `'static`, and the limits keep it small.
     pub(super) fn spec(self, head: &Head) -> &'static Spec {
-        // Pictures keep the labels that they have drawn for as long as the id stays the same.
+        // Diagrams cache their labels by spec ID, so the ID must depend on the names.
         let mut id = Fingerprint::after(0);
         self.hash(&mut id);
         let system = kept(&head.system);
@@ -99,7 +99,7 @@ fn tone(line: &Line<'_>, field: &str) -> Result<usize, BadHistory> {
     line.read(field, what, |name| TONES.iter().position(|(known, _)| name == known))
 }
 
-/// The names and values of a message's facts.
+/// Parses the names and values in a message's `facts` object.
 fn facts(line: &Line<'_>, field: &str) -> Result<(Vec<String>, Vec<u32>), BadHistory> {
     let what = || words!("an object with up to three integers from 0 to {most}", most = u32::MAX);
     line.read(field, what, |facts| {
@@ -123,7 +123,7 @@ fn role(name: &'static str, head: &Head) -> RoleWord {
     RoleWord { id: name, name: Text::same(name), rank }
 }
 
-/// The rule that announces a role, as captions and the narrator only speak of rules.
+/// Builds the rule that announces a role change. It is needed because captions and the narrator describe only rules.
 fn rule(role: &RoleWord, head: &Head, cite: &'static str) -> RuleWord {
     let (sentence, word) = match &head.epoch {
         Some(word) => (text!("{me} is now {role} ({word} {epoch})."), word.as_str()),

@@ -1,4 +1,4 @@
-//! Plays a recording as a run. To compute the run is to copy its events and check the clients' answers.
+//! Plays a recording as a run. Advancing the run copies the recorded events and checks the replies to clients.
 
 use super::tape::{State, Tape};
 use super::{MODEL, literals};
@@ -14,7 +14,7 @@ use crate::sim::{
 };
 use std::sync::Arc;
 
-/// A run that follows a tape.
+/// A run that replays recorded events.
 pub(super) struct Player {
     tape: Arc<Tape>,
     spec: &'static Spec,
@@ -23,7 +23,7 @@ pub(super) struct Player {
     trace: Trace,
     history: History,
     monitor: Monitor,
-    /// Those of the monitor, in the words of the file.
+    /// The monitor's violations, reworded to use the file's keys and values.
     violations: Vec<Violation>,
     is_done: bool,
     /// The time being viewed, and the number of events up to it.
@@ -44,7 +44,8 @@ impl Player {
             is_done: false,
             cursor: (Time(0), 0),
         };
-        // The first picture shows each node after its start, in its first role: two events with three records.
+        // The first frame should show every node started and in its first role, which takes two events and three
+        // records per node.
         player.advance(5 * player.rule().nodes() as u32);
         player.seek(Moment::Time(Time(0)));
         player

@@ -1,4 +1,4 @@
-//! Reads a recording piece by piece, so that a large file never blocks the page.
+//! Parses a recording incrementally, so that a large file never blocks the playground.
 
 use super::MODEL;
 use super::clients::Clients;
@@ -15,29 +15,27 @@ use crate::scenario::{DURATION_LEAST, FAULTS_MAX, Planned, Recording, Scenario, 
 use crate::sim::Health;
 use std::sync::Arc;
 
-/// The most lines of a recording.
+/// The maximum number of lines in a recording.
 pub(crate) const LINES_MAX: usize = 200_000;
-/// The largest recording, in bytes.
+/// The maximum size of a recording.
 const BYTES_MAX: usize = 64 << 20;
-/// The longest line, in bytes.
 const LINE_MAX: usize = 65_536;
-/// The most messages that are under way at once.
+/// The maximum number of messages in flight at the same time.
 pub(crate) const UNDER_WAY_MAX: usize = 2_000;
 
-/// The conditions that a line may need a node to be in, and their names.
+/// The health states in which a node may be for an event, and their description for error messages.
 type Condition = (&'static [Health], Text);
 const UP: Condition = (&[Health::Up], text!("a node that is neither down nor paused"));
 const ALIVE: Condition = (&[Health::Up, Health::Paused], text!("a node that is not down"));
 const DOWN: Condition = (&[Health::Crashed], text!("a node that is down"));
 const PAUSED: Condition = (&[Health::Paused], text!("a node that is paused"));
 
-/// Reads a recording from pieces of any size.
+/// A streaming parser that accepts a recording in chunks of any size.
 #[derive(Default)]
 pub struct Reader {
     /// The number of complete lines so far.
     lines: u32,
     bytes: usize,
-    /// The beginning of the next line.
     rest: Vec<u8>,
     body: Option<Body>,
 }
@@ -46,7 +44,7 @@ impl Reader {
     /// Reads the next bytes of the file.
     ///
     /// # Errors
-    /// If a line is broken. The reader is of no use after that.
+    /// Fails if a line is invalid. The reader must not be used after an error.
     pub fn feed(&mut self, bytes: &[u8]) -> Result<(), BadHistory> {
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
             let number = self.lines + 1;
@@ -62,10 +60,10 @@ impl Reader {
         Ok(())
     }
 
-    /// The scenario that plays the recording.
+    /// Finishes parsing and returns a scenario that plays the recording.
     ///
     /// # Errors
-    /// If the last line is broken, or the file is empty.
+    /// Fails if the last line is invalid or the file is empty.
     pub fn finish(mut self) -> Result<Scenario, BadHistory> {
         self.end_line()?;
         self.body.ok_or_else(|| BadHistory::whole(words!("The file is empty")))?.finish()
@@ -88,15 +86,14 @@ impl Reader {
     }
 }
 
-/// The lines after the first.
+/// Parses the event lines that follow the header.
 struct Body {
     head: Head,
     names: Names,
     clients: Clients,
     tape: Tape,
-    /// The time in the latest line.
     at: Time,
-    /// The earliest time for the next call or answer.
+    /// The earliest timestamp for the next client call or reply, which keeps the timestamps of client events unique.
     free: Time,
 }
 
@@ -129,7 +126,7 @@ impl Body {
         limit(line.number, self.tape.faults.len(), FAULTS_MAX, text!("faults"))
     }
 
-    /// The node of a line, which must be in a certain condition.
+    /// Reads a line's `node` field and checks that the node is in an allowed health state.
     fn node(&self, line: &Line<'_>, (allowed, what): Condition) -> Result<NodeId, BadHistory> {
         let node = self.head.node(line, "node")?;
         if allowed.contains(&self.tape.latest(node).health) {
@@ -157,8 +154,8 @@ impl Body {
         Ok(())
     }
 
-    /// Each call and answer gets a µs of its own. A run is checked by its times, and a history by the order of
-    /// its lines; both must come to the same verdict.
+    /// Reads a call or reply and gives it a unique timestamp. A run is checked by timestamps and a history by line
+    /// order, and both checks must reach the same verdict.
     fn client(&mut self, line: &Line<'_>) -> Result<(), BadHistory> {
         let (node, detail) = self.clients.read(line, &self.head)?;
         self.tape.pass(self.free);

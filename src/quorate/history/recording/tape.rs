@@ -17,17 +17,16 @@ pub(super) struct State {
 const STARTED: State =
     State { health: Health::Up, role: 0, epoch: 0, leads: false, unreachable: NodeSet::EMPTY };
 
-/// The way of a message.
+/// The events between which a message is in flight.
 struct Way {
-    /// The event in which it is sent.
     sent: u32,
-    /// The event in which it arrives or is lost.
+    /// The event in which the message arrives or is lost.
     ended: u32,
-    /// The time by which this message and all earlier ones have ended.
+    /// The time by which this message and all earlier ones have arrived or been lost.
     all_ended: Time,
 }
 
-/// The events so far.
+/// The events of a recording that have been parsed so far.
 #[derive(Default)]
 pub(super) struct Tape {
     pub(super) trace: Trace,
@@ -35,24 +34,24 @@ pub(super) struct Tape {
     pub(super) literals: Literals,
     /// The time of the events that are added next.
     pub(super) now: Time,
-    /// The states of each node, each with the event from which it holds.
+    /// For each node, its successive states and the event at which each begins.
     states: Vec<Vec<(u32, State)>>,
     ways: Vec<Way>,
-    /// The records that will end the messages under way, by their time and the index of the way.
+    /// The future arrival or loss record of each message in flight, keyed by time and index in `messages`.
     coming: BTreeMap<(Time, usize), Record>,
-    /// The number of messages of each kind on each link.
+    /// The number of messages sent so far, keyed by (sender, receiver, message kind).
     counts: BTreeMap<(NodeId, NodeId, u8), u32>,
 }
 
 impl Tape {
-    /// A tape on which all nodes have just started.
+    /// Creates an event list in which all nodes have just started.
     pub(super) fn new(nodes: usize) -> Self {
         let mut tape = Self { states: vec![vec![(0, STARTED)]; nodes], ..Self::default() };
         NodeId::all(nodes).for_each(|node| tape.start(node));
         tape
     }
 
-    /// Goes on to a time, and ends the messages that are due by then.
+    /// Advances the time to `to`, recording the arrival or loss of every message that is due by then.
     pub(super) fn pass(&mut self, to: Time) {
         while let Some(due) = self.coming.first_entry().filter(|due| due.key().0 <= to) {
             let ((_, way), record) = due.remove_entry();
@@ -63,12 +62,11 @@ impl Tape {
         self.now = self.now.max(to);
     }
 
-    /// The time by which all messages so far have ended.
+    /// Returns the time by which all messages so far have arrived or been lost.
     pub(super) fn all_ended(&self) -> Time {
         self.ways.last().map_or(Time(0), |way| way.all_ended)
     }
 
-    /// The number of messages under way.
     pub(super) fn under_way(&self) -> usize {
         self.coming.len()
     }
@@ -105,7 +103,7 @@ impl Tape {
         });
     }
 
-    /// The reason why a message is lost, as far as the faults explain it.
+    /// Infers from the active faults why a message was lost.
     fn loss(&self, from: NodeId, to: NodeId) -> Loss {
         if self.latest(to).health == Health::Crashed {
             Loss::Down
@@ -116,7 +114,7 @@ impl Tape {
         }
     }
 
-    /// Gives a node a role. A role that it has from the beginning is not announced.
+    /// Records a role change. A role assigned at time zero is not announced.
     pub(super) fn role(&mut self, node: NodeId, role: u8, epoch: u32, leads: bool) {
         let before = self.latest(node);
         if (before.role, before.epoch) != (role, epoch) {
@@ -127,7 +125,7 @@ impl Tape {
         }
     }
 
-    /// Starts a node, for the first time or again.
+    /// Starts or restarts a node.
     pub(super) fn start(&mut self, node: NodeId) {
         self.end_fault(|kind| *kind == FaultType::crash(node));
         self.event(node, &[Detail::Boot, Detail::Role { role: 0, epoch: 0, leads: false }]);
@@ -153,7 +151,7 @@ impl Tape {
         self.set(node, State { health: Health::Up, ..self.latest(node) });
     }
 
-    /// Splits the network, in place of any earlier partition.
+    /// Starts a partition, replacing any earlier one.
     pub(super) fn partition(&mut self, groups: Vec<NodeSet>) {
         self.heal();
         self.begin_fault(FaultType::Partition { groups });
@@ -180,7 +178,7 @@ impl Tape {
         self.faults.push(FaultSpec::new(kind, self.now, None));
     }
 
-    /// Ends the open fault of a kind, and returns its index.
+    /// Ends the first active fault that matches the predicate, and returns its index.
     fn end_fault(&mut self, is_it: impl Fn(&FaultType) -> bool) -> Option<usize> {
         let which = self.faults.iter().position(|fault| fault.until.is_none() && is_it(&fault.kind))?;
         self.faults[which].until = Some(self.now);
@@ -202,12 +200,11 @@ impl Tape {
         states[states.partition_point(|(from, _)| *from <= event) - 1].1
     }
 
-    /// The time of an event.
     pub(super) fn time(&self, event: u32) -> Time {
         self.trace.event(event).first().map_or(Time(0), Record::at)
     }
 
-    /// The messages that are under way between different nodes after an event.
+    /// Returns the messages that are in flight between different nodes after an event.
     pub(super) fn flights(&self, event: u32, spec: &Spec) -> impl Iterator<Item = Flight> {
         let first = self.ways.partition_point(|way| way.all_ended < self.time(event));
         let sent = self.ways[first..].iter().take_while(move |way| way.sent <= event);

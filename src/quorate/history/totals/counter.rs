@@ -1,27 +1,26 @@
-//! A counter, which whole numbers are added to.
+//! The linearizability check for an integer counter.
 //!
-//! A read must lie between the least and the greatest sum that the additions around it can make, which is all
-//! that Jepsen's checker asks. If every read does, an order is searched depth first. A read takes effect as
-//! soon as the sum is right. Of equal additions, the one that returns first takes effect first, so there is
-//! no choice at all if all additions are equal.
+//! A read must lie between the smallest and largest sums that the earlier and concurrent additions can produce,
+//! which is all that Jepsen's checker requires. If every read does, a depth-first search looks for a linearization.
+//! A read takes effect as soon as the sum matches. Among equal additions, the one that returns first takes effect
+//! first, so the search never branches if all additions are equal.
 //!
-//! No sum overflows: a history is refused unless every subset of its additions fits in an `i128`.
+//! Sums cannot overflow, because a history is rejected unless every subset of its additions fits in an `i128`.
 
 use super::{Found, Operations};
 use crate::check::linear::{Answer, Budget, Call, Datum, Doing, Limit, Object};
 use std::collections::BTreeSet;
 use std::ops::Bound::{Excluded, Unbounded};
 
-/// What an operation does.
 #[derive(Clone, Copy)]
 enum Act {
     Adds(i128),
     Reads(i128),
-    /// It fits anywhere.
+    /// An operation that can be linearized anywhere.
     Nothing,
 }
 
-/// A value as a number; 0 for nil.
+/// Parses a value as an integer, treating nil as 0.
 fn number(object: &Object, value: Datum) -> i128 {
     object.texts().get(value.0).and_then(|text| text.parse().ok()).unwrap_or_default()
 }
@@ -34,7 +33,7 @@ fn act(object: &Object, call: &Call) -> Act {
     }
 }
 
-/// The least and the greatest value that a read can have found, judged by the additions alone.
+/// Returns the smallest and largest value that a read could have observed, considering only the additions.
 pub(in crate::history) fn range(object: &Object, calls: &[Call], read: &Call) -> (i128, i128) {
     let end = read.returned.map_or(u64::MAX, |(at, _)| at);
     let start = number(object, object.initial());
@@ -51,7 +50,7 @@ pub(in crate::history) fn range(object: &Object, calls: &[Call], read: &Call) ->
 pub(super) fn check(operations: &Operations, object: &Object, budget: &mut Budget) -> Found {
     let mut search = Search::new(operations, object);
     match search.out_of_range() {
-        // The bisection needs the place; the operations before it are all part of the contradiction.
+        // Bisection needs the position of the failure, so report all operations that returned by then as conflicting.
         Some(end) => {
             let is_before = |(_, call): &&(u32, Call)| call.returned.is_some_and(|(at, _)| at <= end);
             Found::Clash(operations.iter().filter(is_before).map(|(place, _)| *place).collect())
@@ -60,10 +59,10 @@ pub(super) fn check(operations: &Operations, object: &Object, budget: &mut Budge
     }
 }
 
-/// A point of the search.
+/// A state to which the search can backtrack.
 #[derive(Clone, Copy, Default)]
 struct Position {
-    /// The index of the first event that is not over.
+    /// The index of the first unprocessed event.
     event: usize,
     /// The number of operations that have taken effect, and a hash of their set.
     taken: usize,
@@ -71,16 +70,16 @@ struct Position {
     sum: i128,
 }
 
-/// The search for an order. Operations are numbered by their indices in `operations`.
+/// A depth-first search for a linearization. Operations are identified by their indices in `operations`.
 struct Search<'a> {
     operations: &'a Operations,
     acts: Vec<Act>,
-    /// The time, the operation, and whether it is the return, in the order of time.
+    /// The calls and returns in chronological order, as `(time, operation, is_return)`.
     events: Vec<(u64, usize, bool)>,
     at: Position,
     order: Vec<usize>,
     is_taken: Vec<bool>,
-    /// The operations that were called and have not taken effect, by their value and their return.
+    /// The operations that have been called but not yet linearized, as `(value, return time, index)`.
     additions: BTreeSet<(i128, u64, usize)>,
     reads: BTreeSet<(i128, u64, usize)>,
 }
@@ -107,7 +106,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The time of the first answer outside its [`range`].
+    /// Returns the time of the first reply that is outside its [`read_bounds`].
     fn out_of_range(&self) -> Option<u64> {
         // The sums of the negative and of the positive additions that were called, and of those that returned.
         let (mut called, mut over) = ([0; 2], [0; 2]);
@@ -130,7 +129,7 @@ impl<'a> Search<'a> {
     }
 
     fn run(&mut self, budget: &mut Budget) -> Found {
-        /// The memory for a position that was tried, in words of 8 bytes.
+        /// The memory used by each visited state, in 8-byte words.
         const WORDS: u64 = 4;
         let only_grows = self.acts.iter().all(|act| !matches!(act, Act::Adds(..0)));
         let (mut tried, mut choices) = (BTreeSet::new(), Vec::new());
@@ -154,7 +153,7 @@ impl<'a> Search<'a> {
         Found::Order(self.order.iter().map(|n| self.operations[*n].0).collect())
     }
 
-    /// Does all that needs no choice. Returns whether every answer is explained.
+    /// Advances the search until it has to branch. Returns whether all replies have been linearized.
     fn settle(&mut self) -> bool {
         loop {
             if let Some(read) = self.read_of(self.at.sum) {
@@ -172,12 +171,13 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The first waiting read that has found this sum.
+    /// Returns the first pending read that observed `sum`.
     fn read_of(&self, sum: i128) -> Option<usize> {
         self.reads.range((sum, 0, 0)..=(sum, u64::MAX, usize::MAX)).next().map(|(.., read)| *read)
     }
 
-    /// The first addition of each value, the most promising last.
+    /// Returns the indices of the counter additions to try linearizing next, with the most promising last. Of the
+    /// pending additions with the same amount, only the first to return is included.
     fn choices(&self) -> Vec<usize> {
         let next = |(delta, ..): &&(i128, u64, usize)| {
             self.additions.range((Excluded((*delta, u64::MAX, usize::MAX)), Unbounded)).next()
@@ -229,7 +229,8 @@ impl<'a> Search<'a> {
     }
 }
 
-/// 128 bits that look random, so that no two sets of operations have the same exclusive or.
+/// Returns a pseudo-random 128-bit key for an operation. A set of operations is hashed by XORing their keys, so
+/// collisions are negligible.
 fn scattered(n: usize) -> u128 {
     const ODD: u128 = 0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835;
     (0..3).fold(n as u128 + 1, |bits, _| {

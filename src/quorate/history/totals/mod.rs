@@ -1,8 +1,8 @@
-//! Objects whose reads sum up all changes so far: Jepsen's [sets](set), [counters](counter) and
-//! [registers with versions](versioned).
+//! Linearizability checks for objects whose reads reflect all earlier changes: Jepsen's [sets](set),
+//! [counters](counter) and [versioned registers](versioned).
 //!
-//! Each has a check that decides the history of a key up to some moment. The first wrong answer is found by
-//! bisecting that moment.
+//! Each check decides whether the history of one key is linearizable up to a given time. A binary search over that
+//! time finds the first wrong reply.
 
 mod counter;
 mod set;
@@ -13,29 +13,29 @@ pub(super) use counter::range;
 use crate::check::linear::{Budget, Call, Checking, Failure, Limit, Object};
 use std::collections::BTreeMap;
 
-/// The kind of object.
+/// The kind of object that a history operates on.
 #[derive(Clone, Debug)]
 pub(super) enum Total {
-    /// A set, with the sorted numbers of the values that each read found, by the index of the read.
+    /// A grow-only set. Maps the index of each read to the sorted IDs of the values that it returned.
     Set(BTreeMap<u32, Vec<u32>>),
     Counter,
-    /// A register, with the version in each answer, by the index of its operation.
+    /// A versioned register. Maps the index of each operation to the version in its reply.
     Versioned(BTreeMap<u32, u64>),
 }
 
 /// The operations of one key, each with its index in the history.
 type Operations = [(u32, Call)];
 
-/// What a check found.
+/// The result of checking one key.
 enum Found {
     Order(Vec<u32>),
-    /// There is no order. The operations contradict each other; there are none if it is not known which do.
+    /// No linearization exists. Holds the conflicting operations, or an empty list if they are unknown.
     Clash(Vec<u32>),
     Exhausted(Limit),
 }
 
 impl Total {
-    /// Checks a history.
+    /// Checks each key of a history for linearizability.
     pub(super) fn checking(&self, object: &Object, calls: &[Call], mut budget: Budget) -> Checking {
         let mut keys: BTreeMap<u32, Vec<(u32, Call)>> = BTreeMap::new();
         for (place, call) in (0..).zip(calls) {
@@ -67,7 +67,7 @@ impl Total {
     }
 }
 
-/// The first answer of a key that no order explains, given that all answers together have none.
+/// Finds the first reply that makes the history of a key non-linearizable. The full history must be non-linearizable.
 fn failure(
     key: u32,
     operations: &Operations,
@@ -77,7 +77,7 @@ fn failure(
     let mut returns: Vec<(u64, u32)> =
         operations.iter().filter_map(|(place, call)| Some((call.returned?.0, *place))).collect();
     returns.sort_unstable();
-    // The first `good` answers have an order, and the first `bad` have none.
+    // The first `good` replies are linearizable, and the first `bad` replies are not.
     let last = returns.iter().rposition(|(_, place)| clash.contains(place));
     let (mut good, mut bad) = (0, last.map_or(returns.len(), |last| last + 1));
     let (mut prefix, mut is_exact) = (Vec::new(), true);

@@ -1,8 +1,8 @@
-//! A set that only grows, decided without a search.
+//! Checks the linearizability of a grow-only set without searching.
 //!
-//! Every read contains the reads before it, so their sizes give their order. An addition stands between the
-//! last read that lacks its value and the first that has it. Each operation then takes effect as early as
-//! this order allows. If that is after its return, there is no order.
+//! Every read is a superset of the earlier reads, so sorting the reads by size gives their order. An addition goes
+//! between the last read that lacks its value and the first read that has it. Each operation then takes effect as
+//! early as this order allows. If that time is after the operation returned, the history is not linearizable.
 
 use super::{Found, Operations};
 use crate::check::linear::{Call, Doing};
@@ -11,14 +11,13 @@ use std::collections::BTreeMap;
 /// An operation with its index in the history.
 type Operation<'a> = &'a (u32, Call);
 
-/// The order so far.
+/// The linearization built so far.
 #[derive(Default)]
 struct Order<'a> {
-    /// The operations, each with the moment at which it takes effect.
+    /// The linearization point and the index of each operation.
     points: Vec<(u64, u32)>,
-    /// Of the operations that must precede the next ones, the one that was called last.
+    /// The most recently invoked operation that must precede all operations added from now on.
     latest: Option<Operation<'a>>,
-    /// The last read.
     read: Option<u32>,
 }
 
@@ -27,12 +26,12 @@ impl<'a> Order<'a> {
         self.latest.map_or(0, |(_, call)| call.called)
     }
 
-    /// Lets an operation take effect; fails with those that contradict each other.
+    /// Appends an operation, or returns the conflicting operations if it returned too early to take effect here.
     fn push(&mut self, (place, call): Operation<'a>) -> Result<(), Vec<u32>> {
         if let Some((other, latest)) = self.latest
             && call.returned.is_some_and(|(at, _)| at < latest.called)
         {
-            // An addition must precede because a read shows it.
+            // If the predecessor is an addition, the read that observed it is part of the conflict.
             let read = self.read.filter(|_| latest.doing != Doing::Read);
             return Err([*place, *other].into_iter().chain(read).collect());
         }
@@ -40,7 +39,7 @@ impl<'a> Order<'a> {
         Ok(())
     }
 
-    /// Makes all later operations follow these.
+    /// Requires all operations added from now on to take effect after `operations`.
     fn follow(&mut self, operations: impl Iterator<Item = Operation<'a>>) {
         self.latest = operations.chain(self.latest).max_by_key(|(_, call)| call.called);
     }
@@ -52,7 +51,7 @@ pub(super) fn check(operations: &Operations, found: &BTreeMap<u32, Vec<u32>>) ->
 
 fn order(operations: &Operations, found: &BTreeMap<u32, Vec<u32>>) -> Result<Vec<u32>, Vec<u32>> {
     let mut order = Order::default();
-    // The additions of each value that no read has shown yet, the first call first.
+    // The additions of each value that no read has observed yet, in invocation order.
     let mut unseen: BTreeMap<u32, Vec<Operation<'_>>> = BTreeMap::new();
     let mut reads: Vec<(&[u32], Operation<'_>)> = Vec::new();
     for operation @ (place, call) in operations {

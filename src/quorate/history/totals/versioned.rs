@@ -1,7 +1,7 @@
-//! A register whose version rises by one with each write, as in Jepsen's test of etcd.
+//! Checks a register whose version increases by one with each write, as in Jepsen's etcd test.
 //!
-//! The versions in the answers give the order. Only the versions that no answered write has made need a search:
-//! each must come from a write whose outcome is unknown.
+//! The versions in the replies determine the order. A search is only needed for versions that no acknowledged write
+//! created, because each must be assigned to a write whose outcome is unknown.
 
 use super::{Found, Operations};
 use crate::check::linear::{Answer, Budget, Call, Datum, Doing, Limit};
@@ -10,19 +10,20 @@ use std::collections::BTreeMap;
 /// An operation with its index in the history.
 type Operation<'a> = &'a (u32, Call);
 
-/// What the answers say about one version.
+/// The operations and the value that the replies associate with one version.
 #[derive(Clone, Default)]
 struct Version<'a> {
     write: Option<Operation<'a>>,
     reads: Vec<Operation<'a>>,
-    /// Its value, and the operation that shows it, unless it is the initial one.
+    /// The register's value at this version, and the index of the operation that observed it. The index is `None`
+    /// for the initial value.
     value: Option<(Datum, Option<u32>)>,
-    /// The first return that shows this version or a later one.
+    /// The earliest return time of an operation that observed this version or a later one.
     deadline: u64,
 }
 
 impl Version<'_> {
-    /// Notes the value that an operation shows; fails with those that contradict each other.
+    /// Records the value that an operation observed. Returns a conflict if the version already has another value.
     fn show(&mut self, value: Datum, place: u32) -> Result<(), Found> {
         match *self.value.get_or_insert((value, Some(place))) {
             (known, _) if known == value => Ok(()),
@@ -31,7 +32,7 @@ impl Version<'_> {
     }
 }
 
-/// The value that a write expects, if any, and the one that it writes.
+/// Returns the expected value (for a compare-and-set) and the new value of a write, or `None` for other operations.
 fn change(call: &Call) -> Option<(Option<Datum>, Datum)> {
     if let Doing::Cas { expect, value } = call.doing {
         return Some((Some(expect), value));
@@ -39,7 +40,7 @@ fn change(call: &Call) -> Option<(Option<Datum>, Datum)> {
     if let Doing::Write(value) = call.doing { Some((None, value)) } else { None }
 }
 
-/// Checks the operations of a key. `numbers` has the version in each answer, by the index of its operation.
+/// Checks the operations of one key. `numbers` maps the index of each operation to the version in its reply.
 pub(super) fn check(
     operations: &Operations,
     numbers: &BTreeMap<u32, u64>,
@@ -49,7 +50,7 @@ pub(super) fn check(
     let order = |budget| {
         let mut versions = versions(operations, numbers, initial)?;
         fill_gaps(&mut versions, operations, budget)?;
-        // A read without a version matches any, and takes effect at its call.
+        // A read without a version matches any version, so it takes effect when it is invoked.
         let blind =
             operations.iter().filter(|(place, call)| call.returned.is_some() && !numbers.contains_key(place));
         let mut points: Vec<(u64, u32)> = blind.map(|(place, call)| (call.called, *place)).collect();
@@ -64,7 +65,7 @@ pub(super) fn check(
     order(budget).unwrap_or_else(|found| found)
 }
 
-/// The versions from 0 to the highest one that was answered.
+/// Groups the completed operations by version, from 0 to the highest version in any reply.
 fn versions<'a>(
     operations: &'a Operations,
     numbers: &BTreeMap<u32, u64>,
@@ -75,7 +76,7 @@ fn versions<'a>(
     let mut answered: Vec<_> = operations.iter().filter_map(answered).collect();
     answered.sort_by_key(|(number, _, (_, call))| (*number, call.doing == Doing::Read));
     let mut versions = vec![Version { value: Some((initial, None)), ..Version::default() }];
-    // Of the operations that precede the next one, the one that was called last.
+    // The most recently invoked operation among those ordered so far.
     let mut latest: Option<Operation<'_>> = None;
     for &(number, (returned, answer), operation @ (place, call)) in &answered {
         if number > operations.len() as u64 {
@@ -112,7 +113,7 @@ fn versions<'a>(
     Ok(versions)
 }
 
-/// Gives each version that lacks a write one whose outcome is unknown, by backtracking.
+/// Uses backtracking to assign a write with an unknown outcome to each version that has no write.
 fn fill_gaps<'a>(
     versions: &mut [Version<'a>],
     operations: &'a Operations,

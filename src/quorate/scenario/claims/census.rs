@@ -1,5 +1,5 @@
-//! Finds the occurrences that claims count. One pass over a run serves any number of claims, and can be made in
-//! slices; a claim's window of time is then found by binary search.
+//! Indexes the events that claims count. One pass over a run serves any number of claims, and can be made
+//! incrementally. A claim's time window is then found by binary search.
 
 use super::claim::{Claim, Faults, What, Where};
 use crate::model::{Fate, NodeId, NodeSet, Outcome, Time};
@@ -8,21 +8,21 @@ use crate::scenario::{site_member, stands_for};
 use crate::sim::{Cluster, Detail, Kind, Record};
 use std::collections::BTreeMap;
 
-/// Something that a claim counts: its time, its event in the run, and its node if it has one.
+/// An event that a claim counts: its time, its event number and its node, if any.
 pub(in crate::scenario) type Hit = (Time, u32, Option<NodeId>);
 
-/// Records, and operations of clients, that are read per call of [`Census::advance`].
+/// The number of trace records, and of client operations, that each call to [`OccurrenceIndex::advance`] reads.
 const SLICE: usize = 1_000;
 
-/// The occurrences in a run of everything that some claims count.
+/// An index of the events in a run that a set of claims counts.
 #[derive(Debug)]
 pub struct Census {
     lists: Vec<List>,
-    /// The kinds of records that some list needs, besides rules.
+    /// The kinds of trace record to scan for the claims, apart from the records of fired protocol rules.
     kinds: Vec<Kind>,
-    /// For each code of a rule, whether some list needs it; empty if none needs any.
+    /// For each protocol rule, indexed by its code, whether a claim counts its firings. Empty if no claim counts rules.
     rules: Vec<bool>,
-    /// The number of records, and of operations, that were read.
+    /// The number of trace records, and of client operations, read so far.
     read: usize,
 }
 
@@ -39,7 +39,7 @@ struct List {
 }
 
 impl Census {
-    /// Begins a census of a run. It can answer for `claims`, and for all that differ from them only in bounds.
+    /// Starts indexing a run. The index supports `claims`, and any claims that differ from them only in their bounds.
     #[must_use]
     pub fn new(claims: &[Claim], run: &dyn Cluster) -> Self {
         let mut census = Self { lists: Vec::new(), kinds: Vec::new(), rules: Vec::new(), read: 0 };
@@ -60,7 +60,7 @@ impl Census {
         census
     }
 
-    /// Makes a whole census at once.
+    /// Builds the complete index in one call.
     #[must_use]
     pub fn of(claims: &[Claim], run: &dyn Cluster) -> Self {
         let mut census = Self::new(claims, run);
@@ -68,7 +68,7 @@ impl Census {
         census
     }
 
-    /// Reads the next slice of the run, and returns whether the census is complete.
+    /// Indexes the next slice of the run, and returns whether the index is complete.
     pub fn advance(&mut self, run: &dyn Cluster) -> bool {
         let (trace, slice) = (run.trace(), self.read..self.read + SLICE);
         self.read = slice.end;
@@ -107,7 +107,7 @@ impl Census {
         is_complete
     }
 
-    /// All occurrences in the window of a claim, in order.
+    /// Returns the occurrences within a claim's time window, in order.
     pub(in crate::scenario) fn counted(&self, claim: &Claim, run: &dyn Cluster) -> &[Hit] {
         let list = self.lists.iter().find(|list| list.what == claim.what);
         debug_assert!(list.is_some(), "the census was not made for {claim:?}");
@@ -118,12 +118,12 @@ impl Census {
     }
 }
 
-/// The nodes for which the id in a claim stands; all if it has none.
+/// Resolves a claim's node or site ID to a set of nodes. `None` means all nodes.
 fn meant(id: Option<NodeId>, run: &dyn Cluster) -> NodeSet {
     id.map_or(NodeSet::from_bits(u128::MAX), |id| stands_for(id, &run.plan().rule.topology().sites))
 }
 
-/// The kind of the records in which an event is found; `None` if it is found without the trace.
+/// Returns the kind of trace record that holds these events, or `None` if they do not come from the trace.
 const fn kind_of(what: What) -> Option<Kind> {
     match what {
         What::Role { .. } => Some(Kind::Role),
@@ -134,14 +134,14 @@ const fn kind_of(what: What) -> Option<Kind> {
     }
 }
 
-/// Whether two rules have the same name, as those of nested protocols may.
+/// Returns whether two rules have the same name, which can happen in nested protocols.
 fn is_named_alike(one: u8, other: u8, run: &dyn Cluster) -> bool {
     let name = |code: u8| run.spec().rules.get(usize::from(code)).map(|word| word.name);
     one == other || name(one) == name(other)
 }
 
 impl List {
-    /// Begins a list. It is complete at once if the run keeps a short list of such events.
+    /// Creates a list. Events that the run already lists, such as violations and manual actions, are added immediately.
     fn new(what: What, run: &dyn Cluster) -> Self {
         let mut list = Self { what, hits: Vec::new(), roles: BTreeMap::new(), slots: BTreeMap::new() };
         for (at, event, _) in what.witnesses(run) {
@@ -167,13 +167,13 @@ impl List {
         list
     }
 
-    /// Adds an occurrence after all that are not later. They come nearly in order, so this beats sorting.
+    /// Inserts an occurrence in time order. Occurrences arrive nearly sorted, so this is faster than sorting.
     fn add(&mut self, hit: Hit) {
         let last = self.hits.iter().rposition(|(at, event, _)| (*at, *event) <= (hit.0, hit.1));
         self.hits.insert(last.map_or(0, |last| last + 1), hit);
     }
 
-    /// Reads the record at `place`, which is of the right kind and node.
+    /// Adds the record at index `place` if it matches. The caller has already checked its kind and node.
     fn read(&mut self, place: usize, record: &Record, run: &dyn Cluster) {
         let mut node = Some(record.node);
         let counts = match (self.what, record.detail()) {

@@ -1,4 +1,4 @@
-//! Claims: what the author of a scenario says will happen, in a form that a test can replay.
+//! Claims, which are assertions about a run that can be checked by replaying its scenario.
 //!
 //! A claim counts one kind of event in a window of time and bounds the count:
 //!
@@ -19,13 +19,13 @@
 //! {"answered": "c1", "node": "S2", "at_least": 20}
 //! ```
 //!
-//! A site may stand in place of a node, and means any node at it. Such a claim has an id from 128 on, which is no node's.
+//! A claim may name a site instead of a node, to match any node at that site. Sites are encoded as IDs from 128
+//! upwards, which no node uses.
 //!
-//! `from` defaults to the start of the run and `by` to its end; both ends belong to the window. `at_least` is
-//! 1 if neither bound is given. `"clean"`, nothing is ever violated, is short for
-//! `{"violated": "anything", "at_most": 0}`. `violated` counts properties that must always hold and broke;
-//! `stuck` counts properties that had to come true once the cluster was calm and did not in time (counted
-//! when the time was up); `reached` counts points that a run may come to, each at most once.
+//! `from` defaults to the start of the run and `by` to its end. Both are inclusive. `at_least` is 1 if neither
+//! bound is given. `"clean"` is short for `{"violated": "anything", "at_most": 0}`. `violated` counts violations of
+//! safety properties. `stuck` counts liveness properties that missed their deadline after the faults ended, at the
+//! time of the deadline. `reached` counts milestones, each at most once.
 
 use crate::catalogue::Entry;
 use crate::model::{ClientId, NodeId, NodeSet, PropertyKind, PropertyWord, Time, Value};
@@ -35,78 +35,78 @@ use crate::scenario::format::hand::Hand;
 use crate::scenario::format::operation::ValueName;
 use crate::scenario::{CLAIMS_MAX, DURATION_MAX, FAULTS_MAX, site_member};
 
-/// A statement about a run: how often something happens in a window of time.
+/// An assertion about how often an event occurs within a time window of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Claim {
     /// The events that are counted.
     pub what: What,
-    /// Start of the window.
+    /// The start of the time window in which events are counted.
     pub from: Time,
-    /// End of the window, inclusive; `None`: the end of the run.
+    /// The inclusive end of the window, or `None` for the end of the run.
     pub by: Option<Time>,
-    /// The minimum count.
+    /// The minimum number of matching events for the claim to hold.
     pub at_least: u32,
-    /// The maximum count; `None`: no maximum.
+    /// The maximum number of matching events for the claim to hold, or `None` for no limit.
     pub at_most: Option<u32>,
 }
 
-/// A bound of a claim: on its count, or on its window of time.
+/// A bound on a claim's count or time window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bound {
-    /// The minimum count.
+    /// The minimum number of matching events.
     Least(u32),
-    /// The maximum count; `None`: no maximum.
+    /// The maximum number of matching events, or `None` for no limit.
     Most(Option<u32>),
-    /// Start of the window.
+    /// The start of the time window in which events are counted.
     From(Time),
-    /// End of the window; `None`: the end of the run.
+    /// The end of the window, or `None` for the end of the run.
     By(Option<Time>),
 }
 
 /// The kinds of events that a claim can count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
-    /// Violations of this property, or of any.
+    /// Violations of this safety property, or of any property if `None`.
     Violated(Option<&'static PropertyWord>),
-    /// Properties that did not come true in time: this one, or any.
+    /// Missed deadlines of this liveness property, or of any property if `None`.
     Stuck(Option<&'static PropertyWord>),
-    /// The run came to this point.
+    /// The run reached this milestone.
     Reached(&'static PropertyWord),
     /// A node took a role, or entered a new epoch in it.
     Role {
-        /// A place in [`Spec::roles`](crate::model::Spec::roles).
+        /// An index into [`Spec::roles`](crate::model::Spec::roles).
         role: u8,
-        /// The node; `None`: any.
+        /// The node, or `None` for any node.
         node: Option<NodeId>,
     },
-    /// A rule fired.
+    /// A node applied a particular protocol rule.
     Rule {
-        /// A place in [`Spec::rules`](crate::model::Spec::rules).
+        /// An index into [`Spec::rules`](crate::model::Spec::rules).
         rule: u8,
-        /// The node; `None`: any.
+        /// The node, or `None` for any node.
         node: Option<NodeId>,
     },
     /// Slots that were decided.
     Decided {
-        /// The nodes at which they have to be decided.
+        /// The nodes at which a slot must be decided.
         at: Where,
-        /// The decided value; `None`: any, including entries without a value.
+        /// The decided value. `None` matches any entry, including entries without a value.
         value: Option<Value>,
     },
     /// Faults that began.
     Fault {
-        /// The faults that count.
+        /// Selects which of the scenario's faults the claim counts.
         which: Faults,
-        /// A node that the fault affects; `None`: no restriction.
+        /// A node that the fault must affect, or `None` for no restriction.
         node: Option<NodeId>,
     },
-    /// Interventions of this kind, by its name in documents; `None`: any.
+    /// Manual actions of this kind, as named in scenario files, or of any kind if `None`.
     Hand(Option<&'static str>),
     /// Requests that were answered.
     Answered {
-        /// The client that asked; `None`: any.
+        /// The client that sent the request, or `None` for any client.
         client: Option<ClientId>,
-        /// The node that answered; `None`: any.
+        /// The node that replied, or `None` for any node.
         node: Option<NodeId>,
     },
 }
@@ -114,9 +114,9 @@ pub enum What {
 /// The faults that a claim counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Faults {
-    /// The fault at this place, from 1, among the enabled ones.
+    /// The nth enabled fault, counting from 1.
     Nth(u32),
-    /// Faults of this kind, by its name in documents.
+    /// Faults of this kind, as named in scenario files.
     Kind(&'static str),
     /// All faults.
     Any,
@@ -125,23 +125,23 @@ pub enum Faults {
 /// The nodes at which a slot has to be decided to be counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Where {
-    /// At one node or more.
+    /// A log slot counts once at least one node has decided it.
     Anywhere,
-    /// At every node.
+    /// A log slot counts once every node has decided it.
     Everywhere,
-    /// At this node.
+    /// A log slot counts once this node has decided it.
     Node(NodeId),
 }
 
-/// The greatest count in a claim.
+/// The largest count that a claim may specify.
 const COUNT_MAX: u32 = 1_000_000;
-/// Properties that were renamed: the name in older documents, and the present one.
+/// Pairs of a property's name in older scenario files and its current name.
 const RENAMED: [(&str, &str); 1] = [("answered-in-time", "served-in-time")];
 /// The claim that nothing is ever violated.
 const CLEAN: &str = "clean";
-/// Stands for any property that can be violated or stuck, any fault, or any intervention.
+/// The wildcard that matches any safety or liveness property, fault or manual action.
 const ANYTHING: &str = "anything";
-/// Stands for any client.
+/// The wildcard that matches any client.
 const ANYONE: &str = "anyone";
 const ANYWHERE: &str = "anywhere";
 const EVERYWHERE: &str = "everywhere";
@@ -151,29 +151,29 @@ impl Claim {
     pub const CLEAN: Self =
         Self { what: What::Violated(None), from: Time(0), by: None, at_least: 0, at_most: Some(0) };
 
-    /// Something happens at least once in the run.
+    /// Creates a claim that an event occurs at least once in the run.
     #[must_use]
     pub const fn once(what: What) -> Self {
         Self { what, from: Time(0), by: None, at_least: 1, at_most: None }
     }
 
-    /// Reads a claim about the scenario `about`, as documents write it: `{"role": "leader", "by": 900}`.
+    /// Parses a claim about the scenario `about` from JSON, such as `{"role": "leader", "by": 900}`.
     ///
     /// # Errors
-    /// If the text is not a claim, or names something that the scenario does not have.
+    /// Fails if the text is not a claim, or names something that the scenario does not have.
     pub fn from_json(text: &str, about: &Scenario) -> Result<Self, Refusal> {
         // A person may type a single word without quotes.
         let value = serde_json::from_str(text).unwrap_or_else(|_| text.trim().into());
         ClaimForm.read(&Place::named("claim", &value), about)
     }
 
-    /// The claim as documents write it.
+    /// Serialises the claim in the format of scenario files.
     #[must_use]
     pub fn to_json(&self, about: &Scenario) -> String {
         ClaimForm.write(self, about).compact()
     }
 
-    /// Examples of claims about a run of this protocol, one per applicable kind, for an author to start from.
+    /// Returns example claims for this protocol, one per applicable kind, for an author to start from.
     #[must_use]
     pub fn examples(entry: &Entry, by: Time) -> Vec<Self> {
         let of_kind = |kind| properties(entry, kind).into_iter().next();
@@ -191,7 +191,7 @@ impl Claim {
         made.into_iter().flatten().collect()
     }
 
-    /// The same claim with another bound. If an existing bound contradicts the new one, it is relaxed.
+    /// Returns the claim with one bound replaced. An existing bound that contradicts the new one is relaxed.
     #[must_use]
     pub fn within(mut self, bound: Bound) -> Self {
         let last = Time(DURATION_MAX.0);
@@ -222,8 +222,8 @@ impl Claim {
         self
     }
 
-    /// Whether the claim names one of `nodes`. Also true if `nodes` is empty, or for what does not happen at
-    /// a node.
+    /// Returns whether the claim names one of `nodes`. Also returns true if `nodes` is empty or the event is not
+    /// tied to a node.
     pub(in crate::scenario) fn names_one_of(&self, nodes: NodeSet) -> bool {
         match self.what {
             What::Violated(_) | What::Stuck(_) | What::Reached(_) | What::Hand(_) | What::Decided { .. } => {
@@ -258,7 +258,8 @@ impl Claim {
 }
 
 impl What {
-    /// The same event at each place where it can happen, "anywhere" first. Empty for kinds without a place.
+    /// Returns this pattern for each location where the event can occur, starting with "anywhere". Empty for events
+    /// that have no location.
     #[must_use]
     pub fn places(self, nodes: usize) -> Vec<Self> {
         let each = || std::iter::once(None).chain((0..nodes).map(|place| Some(NodeId::at(place))));
@@ -276,7 +277,7 @@ impl What {
         }
     }
 
-    /// The property or milestone that it names, if any.
+    /// Returns the property or milestone that the pattern names, if any.
     #[doc(hidden)]
     #[must_use]
     pub const fn property(self) -> Option<&'static PropertyWord> {
@@ -292,7 +293,7 @@ impl What {
         }
     }
 
-    /// The same as [`Self::node`], to change it.
+    /// The mutable version of [`Self::node`].
     pub(in crate::scenario) const fn node_mut(&mut self) -> Option<&mut NodeId> {
         match self {
             Self::Role { node, .. }
@@ -306,7 +307,7 @@ impl What {
         }
     }
 
-    /// The node that it names, if any.
+    /// Returns the node that the pattern names, if any.
     #[must_use]
     pub const fn node(self) -> Option<NodeId> {
         match self {
@@ -328,7 +329,7 @@ pub(in crate::scenario) fn properties(entry: &Entry, kind: PropertyKind) -> Vec<
     words.filter(|(known, _)| *known == kind).map(|(_, word)| word).collect()
 }
 
-/// The claims of a run or a goal.
+/// The JSON format of the list of claims in a scenario or goal.
 pub(in crate::scenario) const CLAIMS: List<ClaimForm> = List(ClaimForm, 0, CLAIMS_MAX);
 const NTH_FAULT: Whole<u32> = Whole(1, FAULTS_MAX as u32);
 
@@ -350,7 +351,7 @@ object! {
     }
 }
 
-/// The minimum count of a claim that does not state it.
+/// Returns the minimum count for a claim that omits `at_least`.
 fn implied(at_most: Option<u32>) -> u32 {
     at_most.is_none().into()
 }

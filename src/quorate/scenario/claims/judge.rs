@@ -1,4 +1,4 @@
-//! Decides whether a claim or a goal has come true in a run.
+//! Evaluates claims and goals against a run.
 
 use super::census::{Census, Hit};
 use super::claim::{Claim, What, Where};
@@ -22,33 +22,33 @@ impl Goal {
 }
 
 impl Claim {
-    /// Whether the claim is about a violation: it then expects it, or is broken by it.
+    /// Returns whether the claim counts this violation, either because it expects it or because it forbids it.
     pub(crate) fn counts(&self, violation: &Violation) -> bool {
         matches!(self.what, What::Violated(property) if property.is_none_or(|property| property == violation.property))
             && self.from <= violation.at
             && self.by.is_none_or(|by| violation.at <= by)
     }
 
-    /// The event of a run at which the claim's maximum count is exceeded; `None` if it never is.
+    /// Returns the event at which the claim's maximum count is exceeded, or `None` if that never happens.
     #[must_use]
     pub fn exceeded(&self, census: &Census, run: &dyn Cluster) -> Option<u32> {
         census.counted(self, run).get(self.at_most? as usize).map(|(_, event, _)| *event)
     }
 
-    /// The first occurrence, in the event `first` or a later one, that brings the count to its minimum.
+    /// Returns the occurrence at which the claim reaches its minimum count, counting from event `first`.
     pub(crate) fn comes_true(&self, census: &Census, run: &dyn Cluster, first: u32) -> Option<Hit> {
         let hits = census.counted(self, run);
         let earlier = hits.partition_point(|(_, event, _)| *event < first);
         hits.get(earlier + self.at_least.max(1) as usize - 1).copied()
     }
 
-    /// The time and the event at which the claim next comes true, from this event on.
+    /// Returns the time and event at which the claim next becomes true, counting from `event`.
     #[must_use]
     pub fn true_from(&self, run: &dyn Cluster, event: u32) -> Option<(Time, u32)> {
         self.comes_true(&Census::of(&[*self], run), run, event).map(|(at, event, _)| (at, event))
     }
 
-    /// The time at which the claim next comes true in a run, of which a census was made, after the moment on show.
+    /// Returns the time at which the claim next becomes true after the playhead, using the run's occurrence index.
     #[must_use]
     pub fn next_true(&self, census: &Census, run: &dyn Cluster) -> Option<Time> {
         self.comes_true(census, run, run.moment().1 + 1).map(|(at, ..)| at)
@@ -60,7 +60,7 @@ impl Claim {
         self.check_by(&Census::of(&[*self], run), run)
     }
 
-    /// Checks the claim against a finished run, of which a census was made.
+    /// Checks the claim against a finished run, using the run's occurrence index.
     #[must_use]
     pub fn check_by(&self, census: &Census, run: &dyn Cluster) -> Kept {
         let (hits, text) = (census.counted(self, run), self.text_at(run.spec(), sites(run)));
@@ -74,13 +74,13 @@ impl Claim {
         }
     }
 
-    /// Whether the claim certainly came true in a finished run, of which a census was made.
+    /// Returns whether the claim holds in a finished run. An inconclusive result counts as false.
     #[must_use]
     pub fn is_true(&self, census: &Census, run: &dyn Cluster) -> bool {
         self.verdict(census.counted(self, run), run).unwrap_or(false)
     }
 
-    /// Whether these occurrences make the claim true, or why that cannot be said.
+    /// Returns whether these occurrences satisfy the claim, or the reason why the result is inconclusive.
     fn verdict<'a>(&self, hits: &[Hit], run: &'a dyn Cluster) -> Result<bool, &'a Undecided> {
         let count = hits.len() as u32;
         let is_true = |count| count >= self.at_least && self.at_most.is_none_or(|most| count <= most);
@@ -89,14 +89,14 @@ impl Claim {
         doubt.filter(|_| is_true(count) != is_true(count + 1)).map_or(Ok(is_true(count)), Err)
     }
 
-    /// The reason that the claim is false in a finished run: something that happens once too often, or not often
-    /// enough. `None` if it is true, or is about a rule, whose name means nothing to newcomers.
+    /// Explains why the claim is false in a finished run, namely which event occurs too often or too rarely.
+    /// Returns `None` if the claim is true, or if it counts a rule, because rule names mean nothing to newcomers.
     #[must_use]
     pub fn obstacle(&self, census: &Census, run: &dyn Cluster) -> Option<Words> {
         if matches!(self.what, What::Rule { .. }) {
             return None;
         }
-        // Without the quotation marks that tell names of roles from other words.
+        // Remove the quotation marks around role names.
         let plain = |what: What| {
             let text = what.text(run.spec(), sites(run));
             // Goal names and values are unreadable without their quotation marks.
@@ -116,7 +116,7 @@ impl Claim {
 }
 
 impl What {
-    /// The same at one node, if the claim names none.
+    /// Restricts the pattern to `node`, unless it already names a node.
     const fn at(self, node: Option<NodeId>) -> Self {
         match (self, node) {
             (Self::Role { role, node: None }, node) => Self::Role { role, node },
@@ -128,7 +128,7 @@ impl What {
         }
     }
 
-    /// A stretch of a run in which the property that is counted could not be decided.
+    /// Returns a period that overlaps the window and in which the check of the counted property was inconclusive.
     fn doubt(self, run: &dyn Cluster, from: Time, by: Time) -> Option<&Undecided> {
         let Self::Violated(property) = self else { return None };
         let is_broken = |word| run.violations().iter().any(|violation| violation.property == word);
@@ -140,7 +140,7 @@ impl What {
         })
     }
 
-    /// The broken or stuck properties that are counted: time, event and witness of each.
+    /// Returns the time, event and witness of each matching violation or missed deadline.
     pub(in crate::scenario) fn witnesses(self, run: &dyn Cluster) -> Vec<(Time, u32, &Witness)> {
         let is_it = |wanted: Option<&PropertyWord>, word: &PropertyWord| {
             wanted.is_none_or(|wanted| wanted.id == word.id)

@@ -1,4 +1,4 @@
-//! Runs a scenario, and checks all that it says about its run.
+//! Runs a scenario and checks its claims and story.
 
 use super::census::Census;
 use super::review::check_story;
@@ -10,8 +10,7 @@ use crate::sim::{Cluster, Progress};
 /// The result of checking a claim.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// Whether the claim certainly came true. If it depends on something that could not be decided, it counts
-    /// as false, and `reason` says so.
+    /// Whether the claim holds. An inconclusive result counts as false, and `reason` says so.
     pub ok: bool,
     /// The claim, in one line.
     pub text: Words,
@@ -19,21 +18,21 @@ pub struct Kept {
     pub reason: Words,
 }
 
-/// Events computed per call of `advance`.
+/// The number of events to simulate per call of `advance` when running a scenario to its end.
 pub(super) const SLICE: u32 = 1_000;
 
-/// Runs a scenario to its end and checks all its claims, and those of the protocol beside it against the
-/// other run. If a run is too long to be kept, or a script has an error that no claim expects, an additional failed
-/// claim says so.
+/// Runs a scenario to the end and checks all its claims, including the claims about its second run. Adds a failed
+/// result if a run exceeds the event limit, or if a script has an error that no claim expects.
 #[must_use]
 pub fn replay(scenario: &Scenario) -> Vec<Kept> {
     replay_with(scenario, &mut |_, _| {}).into_iter().map(|(_, kept)| kept).collect()
 }
 
-/// Receives a finished run, and those of its violations that no claim counts.
+/// A callback that receives a finished run and the violations that no claim counts.
 type Observer<'a> = &'a mut dyn FnMut(&dyn Cluster, &[&Violation]);
 
-/// As [`replay`], and shows each run to an observer. A result comes with the field that it is about, if that is known.
+/// Like [`replay`], but also passes each run to an observer. Each result is paired with the JSON field that it
+/// refers to, if known.
 pub(crate) fn replay_with(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Option<String>, Kept)> {
     let mut kept = replay_one(scenario, observe);
     let beside = scenario.swapped().map(|other| Scenario { story: Vec::new(), ..other });
@@ -41,7 +40,7 @@ pub(crate) fn replay_with(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Op
     kept
 }
 
-/// Runs a scenario until it ends or becomes too long to be kept.
+/// Runs a scenario until it ends or exceeds the event limit.
 fn whole(scenario: &Scenario) -> (Box<dyn Cluster>, Progress) {
     let mut run = scenario.run();
     loop {

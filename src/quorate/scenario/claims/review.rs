@@ -1,4 +1,4 @@
-//! Checks a story against its run, and a copy of a lesson against its goals.
+//! Validates a story against its run, and grades a student's copy of a lesson against the lesson's goals.
 
 use super::census::Census;
 use super::replay::{Kept, SLICE};
@@ -13,35 +13,35 @@ use crate::sim::{Cluster, Progress};
 /// A mistake in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// The run is too long to be told.
+    /// The run is too long to narrate.
     TooLong,
-    /// `next` names no scenario in which the lesson could continue.
+    /// The scenario's `next` field, which links to the next lesson, does not name a valid scenario.
     Nowhere,
-    /// The event of a beat does not happen after that of the beat before.
+    /// A story step's trigger never occurs after the previous step's trigger.
     Never,
-    /// The event may happen at a node that the beat does not show.
+    /// The trigger may occur at a node that the story step does not show.
     Elsewhere,
-    /// A goal has no claims yet.
+    /// A lesson's goal has no claims yet, so nothing defines when it is reached.
     Open,
-    /// A goal is reached before anything is changed.
+    /// A lesson's goal is already reached before the student changes anything.
     Reached,
-    /// A goal's solution does not reach it.
+    /// A goal's solution does not reach the goal.
     Unsolved,
 }
 
-/// Something that a story says about its run, and whether it is true.
+/// The result of one check of a story against its run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {
-    /// Index of the beat that says it; `None`: the story as a whole.
+    /// The index of the story step that was checked, or `None` for the story as a whole.
     pub beat: Option<usize>,
-    /// The mistake, if there is one.
+    /// The problem found in the story, or `None` if this check passed.
     pub trouble: Option<Trouble>,
-    /// The result in words, naming the field of the document.
+    /// A description of the result, which names the field in the scenario file.
     pub kept: Kept,
 }
 
-/// Checks a story against the run of its scenario: each beat's event must happen after that of the beat
-/// before, and each goal must be unreached at first and reached by its solution.
+/// Checks a story against its scenario's run. Each step's trigger must occur after the previous step's trigger, and
+/// each goal must be unreached initially and reached by its solution.
 #[must_use]
 pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
     let mut review = Review::new(scenario, run);
@@ -49,14 +49,14 @@ pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
     review.checked(scenario, run)
 }
 
-/// The check of a story, made in slices. All its methods must be given the same scenario and run.
+/// Checks a story incrementally. All methods must be given the same scenario and run.
 pub struct Review {
-    /// The census of the story's run, and whether it is complete.
+    /// The index of the run's events that the story's triggers and goals count, and whether indexing has finished.
     census: (Census, bool),
-    /// The beats of the goals that are reached by their solutions, among the first `tried` goals.
+    /// The indices of the story steps whose goals are reached by their solutions, among the goals checked so far.
     solved: Vec<usize>,
     tried: usize,
-    /// The run of the next goal's solution, and its census once it has ended.
+    /// The run of the solution being checked, and its occurrence index once the run has ended.
     attempt: Option<(Box<dyn Cluster>, Option<Census>)>,
 }
 
@@ -69,15 +69,15 @@ impl Review {
         Self { census: (Census::new(&claims, run), false), solved: Vec::new(), tried: 0, attempt: None }
     }
 
-    /// Computes the run of a scenario at once, and begins to check its story. `None` if there is no story, or the run
-    /// is large.
+    /// Runs a scenario synchronously and starts checking its story. Returns `None` if there is no story or the run
+    /// is too large.
     #[must_use]
     pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn Cluster>)> {
         let run = (!scenario.story.is_empty()).then(|| judged(scenario))??;
         Some((Self::new(scenario, &*run), run))
     }
 
-    /// Does the next slice of the work, and returns whether the check is complete.
+    /// Does a bounded amount of work on checking the story, and returns whether the check is complete.
     pub fn advance(&mut self, scenario: &Scenario, run: &dyn Cluster) -> bool {
         if let (census, is_complete @ false) = &mut self.census {
             *is_complete = census.advance(run);
@@ -91,7 +91,8 @@ impl Review {
         false
     }
 
-    /// Does a slice of the work on a goal's solution. Returns whether it reaches the goal, once that is known.
+    /// Advances the check of a goal's solution. Returns whether the solution reaches the goal, or `None` if that is
+    /// not known yet.
     fn try_solution(&mut self, scenario: &Scenario, goal: &Goal) -> Option<bool> {
         match &mut self.attempt {
             None => {
@@ -111,14 +112,15 @@ impl Review {
         }
     }
 
-    /// The results of a complete check.
+    /// Returns a pass or fail result for each of the story's triggers, goals and solutions. Call this after
+    /// `advance` has returned `true`.
     #[must_use]
     pub fn checked(&self, scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
         checked(scenario, run, &self.census.0, &self.solved)
     }
 
-    /// The first false statement that a complete check has found, with its place in the document: an event that
-    /// never happens, or a solution that does not reach its goal.
+    /// Describes the first error that a completed check found, with its path in the scenario file. Errors include a
+    /// trigger that never occurs and a solution that does not reach its goal.
     #[must_use]
     pub fn untrue(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
         self.checked(scenario, run).into_iter().find_map(Checked::untrue)
@@ -126,8 +128,8 @@ impl Review {
 }
 
 impl Scenario {
-    /// Explains why the story is not told to its end in `run`, which must be finished or no longer [short](is_short).
-    /// Unlike a [`Review`], this does not run the solutions of goals.
+    /// Explains why the story cannot be narrated to the end in `run`, which must be finished or no longer
+    /// [short](is_short). Unlike a [`StoryChecker`], this does not run the solutions of goals.
     #[doc(hidden)]
     #[must_use]
     pub fn story_warning(&self, run: &dyn Cluster) -> Option<Words> {
@@ -155,7 +157,8 @@ impl Scenario {
     }
 }
 
-/// Everything that a story says about its run. `solved` has the beats whose goals are reached by their solutions.
+/// Returns the results of all checks of a story. `solved` lists the story steps whose goals are reached by their
+/// solutions.
 fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[usize]) -> Vec<Checked> {
     let line =
         |beat: Option<usize>, field: &str, trouble: Option<Trouble>, expected: Words, reason: Words| {
@@ -256,21 +259,21 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
     checked
 }
 
-/// Whether a run has at most [`TOLD_MAX`] records, so that it can be told, or checked against goals during an
-/// edit.
+/// Returns whether a run has at most [`TOLD_MAX`] trace records, so that it can be narrated, or checked against
+/// goals during an edit.
 #[must_use]
 pub fn is_short(run: &dyn Cluster) -> bool {
     run.trace().records().len() <= TOLD_MAX
 }
 
-/// The run of a scenario, to be checked against goals; `None` if it does not end or is large.
+/// Runs a scenario so that its goals can be checked. Returns `None` if the run does not finish or is too large.
 fn judged(scenario: &Scenario) -> Option<Box<dyn Cluster>> {
     let (run, progress) = scenario.short_run();
     (progress == Progress::Done && is_short(&*run)).then_some(run)
 }
 
 impl Checked {
-    /// The path of the field that has the mistake; `None` if there is no mistake.
+    /// Returns the path of the scenario field that has the problem, or `None` if the check passed.
     pub(super) fn field(&self, scenario: &Scenario) -> Option<String> {
         let field = match self.trouble? {
             Trouble::TooLong => "story",
@@ -283,7 +286,7 @@ impl Checked {
         Some(self.beat.map_or_else(|| field.to_owned(), |beat| format!("story[{beat}].{field}")))
     }
 
-    /// The mistake in a sentence, if it makes the story false.
+    /// Describes the problem in a sentence, if it means that the story contradicts the run.
     fn untrue(self) -> Option<Words> {
         let Self { beat, trouble, kept: Kept { text, reason, .. } } = self;
         let beat = beat.unwrap_or_default();
@@ -299,8 +302,8 @@ impl Checked {
     }
 }
 
-/// For each goal of the lesson's story, in order: whether `copy` reaches it and changes only what the goal
-/// allows.
+/// Returns, for each goal of the lesson's story in order, whether the student's `copy` reaches the goal and changes
+/// only what the goal allows.
 #[must_use]
 pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
     let run = judged(copy);
@@ -311,7 +314,8 @@ pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
     lesson.goals().map(is_reached).collect()
 }
 
-/// Like [`graded`], for a stranger's copy; `None` if only a clock could stop its script.
+/// Like [`graded`], but for an untrusted copy. Returns `None` if the copy's script could only be stopped by a
+/// wall-clock timeout.
 pub(crate) fn graded_if_decided(lesson: &Scenario, copy: &Scenario) -> Option<Vec<bool>> {
     if !copy.has_script() {
         return Some(graded(lesson, copy));

@@ -1,4 +1,4 @@
-//! Compares interventions with a run: what each of them really affected.
+//! Determines which message or node each manual action actually affected in a run.
 
 use crate::model::{NodeId, Time};
 use crate::scenario::Scenario;
@@ -6,18 +6,18 @@ use crate::sim::{
     Detail, Intervention, Journey, Journeys, Kind, Loss, MessageName, Progress, Record, Trace, Which,
 };
 
-/// Events computed per call of `advance`.
+/// The number of events to simulate per call of `advance` when running a scenario to find its messages' names.
 const SLICE: u32 = 10_000;
 
 impl Scenario {
-    /// Whether a message of an intervention is given by its number, as in older documents.
+    /// Returns whether any manual action identifies its message by number, as older scenario files do.
     #[must_use]
     pub fn has_numbers(&self) -> bool {
         self.interventions.iter().any(is_numbered)
     }
 
-    /// The same scenario with numbered messages replaced by named ones. The scenario is run to find the
-    /// names.
+    /// Returns a copy whose manual actions identify messages by name instead of by number. Runs the scenario to
+    /// find the names.
     #[must_use]
     pub fn named(&self) -> Self {
         let one = |scenario: &Self| {
@@ -32,9 +32,9 @@ impl Scenario {
         named.swapped().and_then(|other| one(&other).swapped()).unwrap_or(named)
     }
 
-    /// The same scenario with numbered messages replaced by named ones, taken from `trace`, the trace of its
-    /// run. A number stays if the trace does not contain the message, or if the message is dropped and may
-    /// have a duplicate: dropping by number drops the duplicate as well.
+    /// Returns a copy whose manual actions identify messages by name, using the scenario's `trace`. A number is
+    /// kept if the trace does not contain the message. It is also kept for a dropped message that may have a
+    /// duplicate, because dropping by number drops the duplicate too.
     #[must_use]
     pub fn with_names(&self, trace: &Trace) -> Self {
         let mut named = self.clone();
@@ -48,15 +48,16 @@ impl Scenario {
         named
     }
 
-    /// Begins the search for the messages of the interventions.
+    /// Starts searching the trace for the messages that the manual actions refer to.
     #[must_use]
     pub fn journeys(&self, trace: &Trace) -> Journeys {
         let touched: Vec<Which> = self.interventions.iter().filter_map(Intervention::message).collect();
         Journeys::new(&touched, trace, self.spec())
     }
 
-    /// For each intervention, when its message was sent or its node was touched; `None` if there is no such
-    /// message, or if the intervention has no effect. The search of `journeys` must be finished.
+    /// Returns, for each manual action, the time at which its message was sent or its node was affected. An entry
+    /// is `None` if the message does not exist or the action had no effect. The search in `journeys` must be
+    /// finished.
     #[must_use]
     pub fn hits_of(&self, trace: &Trace, journeys: &Journeys) -> Vec<Option<Time>> {
         let records = trace.records();
@@ -69,17 +70,16 @@ impl Scenario {
             };
             let is_dropped = |end: &Record| matches!(end.detail(), Detail::Vanish { why: Loss::Hand, .. });
             let is_in_vain = match *hand {
-                // The message was lost in another way, so it was not dropped by hand.
+                // The drop has no effect if the message arrived or was lost for another reason.
                 Intervention::Drop { .. } => end().is_some_and(|end| !is_dropped(end)),
                 Intervention::Hold { at, .. } => end().is_some_and(|end| end.at() < at),
-                // A message can be duplicated once. Neither a duplicate nor a message lost by the network can
-                // be.
+                // A message can be duplicated only once. Duplicates and lost messages cannot be duplicated.
                 Intervention::Duplicate { .. } => {
                     let is_copy = matches!(which, Which::Named(MessageName { copy: true, .. }));
                     let is_lost = |end: &Record| end.kind == Kind::Vanish;
                     is_copy || end().is_some_and(is_lost) || self.is_doubled_anew(hand)
                 }
-                // The receiver may be down, or paused: then it takes the message later.
+                // The receiver may be down, or it may be paused and receive the message later.
                 Intervention::Deliver { at, .. } => {
                     end().is_none_or(|end| (end.kind, end.at()) != (Kind::Arrive, at))
                 }
@@ -114,7 +114,7 @@ impl Scenario {
         self.interventions.iter().map(hit).collect()
     }
 
-    /// Whether a later intervention duplicates the same message; then only that one counts.
+    /// Returns whether a later manual action duplicates the same message and therefore overrides this one.
     fn is_doubled_anew(&self, hand: &Intervention) -> bool {
         let doubles = |other: &&Intervention| {
             matches!(other, Intervention::Duplicate { .. }) && other.message() == hand.message()

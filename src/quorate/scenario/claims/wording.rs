@@ -1,4 +1,4 @@
-//! Claims and cues in words, and what happened instead.
+//! Generates descriptions of claims, story triggers and the results of checking them.
 
 use super::census::Hit;
 use super::claim::{Claim, Faults, What, Where};
@@ -11,13 +11,13 @@ use crate::scenario::{Words, words};
 use crate::sim::Cluster;
 
 impl Claim {
-    /// The claim in one line.
+    /// Describes the claim in one line.
     #[must_use]
     pub fn text(&self, spec: &Spec) -> Words {
         self.text_at(spec, &[])
     }
 
-    /// The same, with the names of sites.
+    /// Describes the claim in one line, using the names in `sites`.
     #[must_use]
     pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> Words {
         if *self == Self::CLEAN {
@@ -132,7 +132,7 @@ impl What {
 }
 
 impl Cue {
-    /// The cue in words, for the place where it was found: “when S1 becomes “leader””.
+    /// Describes the trigger at the point in the run where it fired, for example “when S1 becomes “leader””.
     #[must_use]
     pub fn text(&self, run: &dyn Cluster, told: Told) -> Words {
         let what = if let What::Rule { rule, .. } = self.when.what {
@@ -151,7 +151,8 @@ impl Cue {
     }
 }
 
-/// Describes what a node does by `rule` in an event, without the reason: “S1 votes for S2 in term 1”.
+/// Describes what a node does when it applies `rule` in an event, omitting the reason. For example: “S1 votes for
+/// S2 in term 1”.
 fn deed(run: &dyn Cluster, event: u32, rule: u8) -> Option<Words> {
     let mut fired = run.trace().event(event).iter().filter_map(|record| Some((record.node, record.rule()?)));
     let (node, fact) = fired.find(|(_, fact)| fact.code == rule)?;

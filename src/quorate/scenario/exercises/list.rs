@@ -1,4 +1,4 @@
-//! The exercises: their tasks, their code, and the runs in which they open.
+//! The programming exercises, with their tasks, code templates and initial scenarios.
 
 use super::Exercise;
 
@@ -63,7 +63,7 @@ pub static EXERCISES: &[Exercise] = &[
     },
 ];
 
-/// A script from which to write one's own protocol. Nothing in it is left to do.
+/// A complete example script that users can adapt to write their own protocol.
 pub(crate) static EXAMPLE: Exercise = Exercise {
     id: "example",
     title: text!("Your own node"),

@@ -1,4 +1,4 @@
-//! The exercises of the [course](crate::course) as scenarios, with names like those of the gallery.
+//! Exposes the exercises of the [course](crate::course) as scenarios, named in the same style as gallery scenarios.
 //!
 //! `script/log` is a skeleton and `script/log-solved` its solution. With `-zh` after either, the comments are Chinese.
 
@@ -16,29 +16,29 @@ use crate::model::{Lang, Text};
 use serde_json::{Map, Value};
 use template::Variant;
 
-/// An exercise: a task, code to begin with, and a solution.
+/// A programming exercise with a task, starter code and a solution.
 #[derive(Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Exercise {
-    /// The name by which a source says that it belongs here: `// exercise: election`.
+    /// The ID with which a script declares its exercise, as in `// exercise: election`.
     pub id: &'static str,
-    /// The title.
+    /// The exercise's title.
     pub title: Text,
-    /// The task, in a short paragraph.
+    /// A short paragraph that tells the student what to implement.
     pub task: Text,
     template: &'static str,
-    /// The fields of the document in which it opens.
+    /// The JSON fields of the scenario that the exercise opens in.
     conditions: &'static str,
 }
 
 impl Exercise {
-    /// The code to begin with, with comments in a language. It runs, and fails its test.
+    /// Returns the scenario with the starter code, commented in `lang`. The code runs but fails the exercise's test.
     #[must_use]
     pub fn skeleton(&self, lang: Lang) -> Scenario {
         self.scenario(Variant::Skeleton, lang)
     }
 
-    /// The reference solution, with comments in a language.
+    /// Returns the scenario with the reference solution, commented in `lang`.
     #[must_use]
     pub fn solution(&self, lang: Lang) -> Scenario {
         self.scenario(Variant::Solution, lang)
@@ -63,14 +63,14 @@ impl Exercise {
     }
 }
 
-/// The exercise that a source names in a line such as `// exercise: election`.
+/// Returns the exercise that a script declares in a line such as `// exercise: election`.
 #[must_use]
 pub fn exercise_of(source: &str) -> Option<&'static Exercise> {
     let id = named_in(source)?;
     EXERCISES.iter().find(|exercise| exercise.id.eq_ignore_ascii_case(id))
 }
 
-/// The name in such a line, which may be that of no exercise.
+/// Returns the ID in a script's `// exercise:` line, without checking that the exercise exists.
 pub(crate) fn named_in(source: &str) -> Option<&str> {
     let mut comments = source.lines().filter_map(|line| line.trim_start().strip_prefix("//"));
     comments.find_map(|comment| {
@@ -79,7 +79,7 @@ pub(crate) fn named_in(source: &str) -> Option<&str> {
     })
 }
 
-/// The scenario in which a source runs under some fields of a document.
+/// Builds a scenario from JSON fields and a script's source code.
 pub(crate) fn scripted(mut fields: Map<String, Value>, source: &str) -> Result<Scenario, Refusal> {
     fields.insert("version".into(), 1.into());
     fields.insert("protocol".into(), crate::script::ID.into());
@@ -92,12 +92,12 @@ fn variants() -> impl Iterator<Item = (&'static Exercise, Variant)> {
     std::iter::once((&EXAMPLE, Variant::Skeleton)).chain(EXERCISES.iter().flat_map(both))
 }
 
-/// The names of the scenarios with comments in a language, each with its title.
+/// Returns the name and title of each exercise scenario in `lang`.
 pub(crate) fn names(lang: Lang) -> impl Iterator<Item = (String, &'static str)> {
     variants().map(move |(exercise, variant)| (exercise.name(variant, lang), exercise.title.get(lang)))
 }
 
-/// The scenario of this name.
+/// Builds the exercise scenario with this name.
 pub(super) fn read(name: &str) -> Option<Scenario> {
     variants().find_map(|(exercise, variant)| {
         let lang = Lang::ALL.iter().find(|lang| exercise.name(variant, **lang) == name)?;
@@ -105,7 +105,7 @@ pub(super) fn read(name: &str) -> Option<Scenario> {
     })
 }
 
-/// The same, from scenarios that are kept in memory.
+/// Returns the exercise scenario with this name from a cache.
 pub(super) fn find(name: &str) -> Option<&'static Scenario> {
     static ALL: std::sync::OnceLock<Vec<Scenario>> = std::sync::OnceLock::new();
     let all = || Lang::ALL.iter().flat_map(|lang| names(*lang));

@@ -1,4 +1,4 @@
-//! Makes the skeleton and the solution of an exercise from one file, which is the solution with some marks:
+//! Generates an exercise's skeleton and solution from one template, which is the solution with these markers:
 //!
 //! ```js
 //! // TODO: The task. In the solution it is a plain comment.

@@ -1,4 +1,4 @@
-//! Clients in documents.
+//! The JSON format of clients in scenario files.
 
 use super::form::*;
 use super::operation::KeyName;

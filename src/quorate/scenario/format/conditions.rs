@@ -1,4 +1,4 @@
-//! Links and clocks in documents.
+//! The JSON format of network conditions and clocks in scenario files.
 
 use super::form::*;
 use super::law::Law;
@@ -58,10 +58,11 @@ forms! {
     }
 }
 
-/// The clocks that are not exact, by node.
+/// The JSON format of the nodes' clock offsets and drift.
 pub(in crate::scenario) const CLOCKS: ByNode<ClockForm> = ByNode(ClockForm);
 
-/// An object with a value for some nodes or sites. As a list, it ends with the last value that is not the default.
+/// A JSON object that maps nodes or sites to values. It is parsed into a list indexed by node, without trailing
+/// defaults.
 pub(in crate::scenario) struct ByNode<F>(pub F);
 
 impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
@@ -101,7 +102,7 @@ impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
     }
 }
 
-/// Cuts a list with a value for each node to a number of nodes, and removes the defaults at its end.
+/// Truncates a per-node list to `nodes` entries and removes trailing defaults.
 pub(crate) fn keep_nodes<T: Default + PartialEq>(values: &mut Vec<T>, nodes: usize) {
     values.truncate(nodes);
     while values.pop_if(|value| *value == T::default()).is_some() {}

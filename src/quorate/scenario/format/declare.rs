@@ -1,5 +1,5 @@
-//! The macros that declare the parts of a document. The reader, the writer and the schema all follow from one
-//! declaration, as three separate functions: a program contains only those that it calls.
+//! Macros that declare the JSON format of scenario files. Each declaration generates a reader, a writer and a
+//! schema. These are separate functions, so that a binary includes only the ones it calls.
 //!
 //! `object!` and `variants!` take a Rust value in brackets, and a list of fields. The reader builds that value from
 //! the fields; the writer uses it as a pattern to take the value apart. Doc comments become the descriptions in the
@@ -22,8 +22,8 @@
 //! | `absent if condition => words` | the reader refuses the field, whatever its value |
 //! | `wrong if condition => words` | the reader refuses the value that it has just read |
 
-/// Declares forms by their three functions. `as "name"` makes a form a definition of the schema, which its doc
-/// comment describes.
+/// Implements `Form` from `read`, `write` and `schema` functions. `as "name"` makes the form a named definition in
+/// the JSON schema, with its doc comment as the description.
 macro_rules! forms {
     ($(
         $(#[doc = $doc:literal])+
@@ -63,7 +63,8 @@ macro_rules! forms {
     )+};
 }
 
-/// Declares the form of an object. A last line `schema(name) => …;` adds rules about several fields to its schema.
+/// Declares the JSON format of an object. An optional last line `schema(name) => …;` adds cross-field constraints
+/// to its schema.
 macro_rules! object {
     (
         $(#[doc = $doc:literal])+
@@ -90,8 +91,9 @@ macro_rules! object {
     };
 }
 
-/// Declares the form of an enum: an object whose first field, the tag, tells the variant. A last line
-/// `else Pattern => …;` writes the values that have no tag. `said` gives a variant words for use in sentences.
+/// Declares the JSON format of an enum, as an object whose first field (the tag) identifies the variant. An
+/// optional last line `else Pattern => …;` writes values that have no tag. `said` gives a variant a description for
+/// use in sentences.
 macro_rules! variants {
     (
         $(#[doc = $doc:literal])+
@@ -110,7 +112,7 @@ macro_rules! variants {
                 match value { $($($value)+ => stringify!($tag),)+ $($other => "")? }
             }
 
-            /// The words for the variant with this tag, if it has any.
+            /// Returns the description of the variant with this tag, if it has one.
             $vis fn said(tag: &str) -> Option<$crate::model::Text> {
                 $($(if tag == stringify!($tag) { return Some($said); })?)+
                 None
@@ -141,25 +143,25 @@ macro_rules! variants {
     };
 }
 
-/// Declares the fields at the top of a document: `"name" [MARKS]: form => member of the scenario`. Their defaults
-/// are those of `Scenario::plain`. `equal if` replaces `==` for a field that is only a part of its member, and
-/// `written if` replaces the comparison with the default. A field that is spread over several members has
-/// `, by getter and setter` in place of `=> member`.
+/// Declares the top-level fields of a scenario file as `"name" [FLAGS]: form => member of the scenario`. Defaults
+/// come from `Scenario::plain`. `equal if` replaces `==` for a field that is only part of its member, and
+/// `written if` replaces the comparison with the default. A field that spans several members has
+/// `, by getter and setter` instead of `=> member`.
 macro_rules! document {
     (|$run:ident| $(
         $(#[doc = $doc:literal])+ $name:literal $([$($mark:ident)+])?: $form:expr $(, by $get:ident and $set:ident)?
         $(=> $member:ident $(, equal if |$a:ident, $b:ident| $equal:expr)? $(, written if $written:expr)?)?;
     )+) => {
-        /// The fields in the order in which they are written, and the marks of each.
+        /// The field names in output order. `MARKS` holds the flags of each field.
         const FIELDS: &[&str] = &[$($name),+];
         const MARKS: &[Marks] = &[$(0 $($(| $mark)+)?),+];
 
-        /// The number of fields with a mark.
+        /// Counts the fields that have this flag.
         const fn count(mark: Marks) -> usize {
             0 $($($(+ (mark == $mark) as usize)+)?)+
         }
 
-        /// The names of the fields with a mark.
+        /// Returns the names of the fields that have this flag.
         const fn marked<const N: usize>(mark: Marks) -> [&'static str; N] {
             let (mut names, mut found, mut field) = ([""; N], 0, 0);
             while found < N {
@@ -170,7 +172,9 @@ macro_rules! document {
             names
         }
 
-        /// Reads the fields of a stage: 0, `RARE` or `LAST`. Each stage is compiled without the readers of the others.
+        /// Reads the scenario fields of one parsing pass: the ordinary fields (0), the lazily loaded ones (`RARE`),
+        /// or those that need the complete scenario (`LAST`). Each pass is compiled without the readers of the
+        /// others.
         fn read_stage<const STAGE: Marks>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
             $(if const { STAGE == 0 $($(| $mark & (RARE | LAST))+)? } {
                 if fields.has($name) {
@@ -180,7 +184,7 @@ macro_rules! document {
             Ok(())
         }
 
-        /// Gives the fields with a mark the values that they have in `plain`.
+        /// Resets the fields that have the flag `MARK` to their values in `plain`.
         pub(in crate::scenario) fn reset<const MARK: Marks>($run: &mut Scenario, plain: &Scenario) {
             $(if const { 0 $($(| $mark & MARK)+)? != 0 } {
                 $($run.$member = Clone::clone(&plain.$member);)?
@@ -188,7 +192,7 @@ macro_rules! document {
             })+
         }
 
-        /// Gives the member that holds a field the value that it has in `other`.
+        /// Copies the struct member that stores the named field from `other`.
         pub(in crate::scenario) fn copy_field(name: &str, $run: &mut Scenario, other: &Scenario) {
             $(if name == $name {
                 $($run.$member = Clone::clone(&other.$member);)?
@@ -232,7 +236,7 @@ macro_rules! document {
     };
 }
 
-/// The JSON of a list of fields.
+/// Serialises a list of fields as a JSON object.
 macro_rules! written {
     ($run:ident $($list:tt)+) => {{
         let mut out = Object::default();
@@ -241,7 +245,7 @@ macro_rules! written {
     }};
 }
 
-/// The [`Shapes`](super::schema::Shapes) of a list of fields.
+/// Builds the [schema](super::schema::ObjectSchemaBuilder) of a list of fields.
 #[cfg(not(target_arch = "wasm32"))]
 macro_rules! described {
     ($run:ident $($list:tt)+) => {{
@@ -251,7 +255,7 @@ macro_rules! described {
     }};
 }
 
-/// Parses a list of fields, collecting them in the brackets, and then does a job for each with `field!`.
+/// Parses a list of field declarations, accumulating them in the brackets, and then invokes `field!` for each.
 macro_rules! each {
     ($job:tt [$($done:tt)*] ..$name:ident: $variants:ident; $($rest:tt)*) => {
         each! { $job [$($done)* ($name ..$variants)] $($rest)* }

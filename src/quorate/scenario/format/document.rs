@@ -1,9 +1,8 @@
-//! The scenario document: JSON that a person can write by hand.
+//! Reads and writes scenario files, a JSON format that is designed to be written by hand.
 //!
-//! Times are in milliseconds with up to three decimals, nodes are named `S1`, `S2`…, and a field that is left
-//! out has its default, so a document contains only what is special about its scenario. Documents are
-//! untrusted: every number has a range, every list a maximum length, every name a table, and an unknown field
-//! is refused by name.
+//! Times are in milliseconds with up to three decimals, and nodes are named `S1`, `S2` and so on. Omitted fields
+//! take their defaults, so a file contains only what is specific to its scenario. Files are untrusted, so every
+//! number, list length and name is validated, and unknown fields are rejected.
 
 use super::client::ClientForm;
 use super::conditions::{CLOCKS, NetworkForm, is_wrong};
@@ -43,11 +42,11 @@ use serde_json::Value;
 
 /// The document version that is written and accepted.
 const VERSION: u32 = 1;
-/// The greatest seed that every JSON reader keeps exact as a number; greater ones are written as strings.
+/// The largest seed that every JSON parser represents exactly as a number. Larger seeds are written as strings.
 const SEED_NUMBER_MAX: u64 = 1 << 53;
-/// The number of nodes if a document gives neither `nodes` nor `weights`, and no more `names` than this.
+/// The default number of nodes, used if a file has neither `nodes` nor `weights` and does not list more `names`.
 pub const NODES_USUAL: usize = 5;
-/// The field that is read before all others, as their defaults depend on it.
+/// The JSON key of a scenario's protocol. It is read first, because the other fields' defaults depend on it.
 const PROTOCOL: &str = "protocol";
 
 document! {
@@ -166,28 +165,28 @@ document! {
     "state" [RUN]: STATES => state;
 }
 
-/// The fields of a document that determine the run, and that a solution may change.
+/// The scenario fields that determine the run, and that the solution to a lesson's goal may change.
 pub const EDITABLE: &[&str] = &marked::<{ count(RUN) }>(RUN);
-/// The fields of a document that a second protocol has for itself.
+/// The fields that the second protocol of a side-by-side scenario sets separately.
 pub(in crate::scenario) const OF_PROTOCOL: [&str; count(OWN)] = marked(OWN);
-/// The fields of a document that follow the number of nodes, and that no goal allows.
+/// The fields that are adjusted when the node count changes, and that no goal lets the reader edit.
 pub(in crate::scenario) const OF_TOPOLOGY: [&str; count(FITTED)] = marked(FITTED);
-/// The fields of a document that make it the model of a real cluster.
+/// The fields that define a scenario as the model of a real cluster.
 pub(in crate::scenario) const OF_MODEL: [&str; count(MODEL)] = marked(MODEL);
 
-/// The fields that have none of these marks.
+/// Returns the fields that have none of these flags.
 pub(in crate::scenario) fn unmarked(marks: Marks) -> impl Iterator<Item = &'static str> {
     FIELDS.iter().zip(MARKS).filter(move |(_, own)| *own & marks == 0).map(|(name, _)| *name)
 }
 
-/// The fields that the document of a scenario has, and that `quorate exec` does not apply.
+/// Returns the fields that the scenario sets but `quorate exec` ignores.
 #[cfg(feature = "cli")]
 pub(crate) fn beyond_exec(run: &Scenario) -> Vec<&'static str> {
     let plain = Scenario::plain(run.entry, run.weights.len());
     unmarked(EXEC).filter(|name| is_required(name) || is_written(name, run, &plain)).collect()
 }
 
-/// The fields that the document of a scenario has, and that the explorer leaves out.
+/// Returns the fields that the scenario sets but the explorer ignores.
 pub(crate) fn beyond_explorer(run: &Scenario) -> Vec<&'static str> {
     let plain = Scenario::plain(run.entry, run.weights.len());
     unmarked(EXPLORED | REQUIRED | ALIAS | SAID | SHOWN)
@@ -195,10 +194,11 @@ pub(crate) fn beyond_explorer(run: &Scenario) -> Vec<&'static str> {
         .collect()
 }
 
-/// Reads a document.
+/// Parses a scenario from JSON.
 ///
 /// # Errors
-/// Names the place and what belongs there, if the text is not JSON or not a valid scenario. Never panics.
+/// Fails if the text is not JSON or not a valid scenario. The error names the field and the expected value. Never
+/// panics.
 pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
     runnable(read_text(text)?)
 }
@@ -212,7 +212,7 @@ fn read_text(text: &str) -> Result<Scenario, Refusal> {
 /// Like [`from_json`], but the starting state may violate an invariant. Such a scenario can be shown, but not run.
 ///
 /// # Errors
-/// If anything else is wrong.
+/// Fails if the scenario is invalid for any other reason.
 pub fn from_json_with_any_state(text: &str) -> Result<Scenario, Refusal> {
     let run = read_text(text)?;
     // Other protocols have no editor that could show the violation.
@@ -249,7 +249,7 @@ fn read_with_any_state(value: &Value) -> Result<Scenario, Refusal> {
     Ok(run)
 }
 
-/// The plain scenario of the protocol that these fields name.
+/// Returns the default scenario for the protocol that these fields name.
 pub(in crate::scenario) fn plain(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusal> {
     let name = fields.need(PROTOCOL);
     if name.word().eq_ignore_ascii_case(script::ID) {
@@ -259,7 +259,7 @@ pub(in crate::scenario) fn plain(fields: &Fields<'_>, nodes: usize) -> Result<Sc
     }
 }
 
-/// Reads the fields that are present into a plain scenario.
+/// Reads the fields that are present into a scenario that holds the defaults.
 pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), Refusal> {
     read_stage::<0>(fields, run)?;
     if !fields.has("thresholds") {
@@ -276,7 +276,7 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
     run.as_written =
         crate::scenario::AsWritten { thresholds: phases("thresholds", |_| true), duals, second: None };
     if has_one_copy(run) {
-        // The usual threshold is meant for the usual number of copies.
+        // The default threshold assumes the default number of replicas.
         let is_unwritten = |phase: &usize| run.as_written.thresholds >> phase & 1 == 0;
         (0..run.thresholds.len()).filter(is_unwritten).for_each(|phase| run.thresholds[phase] = 1);
     }
@@ -303,14 +303,14 @@ fn read_story(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Writes a document as compactly as possible, for links.
+/// Serialises a scenario as compact JSON, for links.
 #[must_use]
 pub fn to_json(scenario: &Scenario) -> String {
     Json::from(write_fields(FIELDS, scenario)).compact()
 }
 
-/// Writes a document laid out for people to read and edit, for files. A very large one is written on one line, so that
-/// it is not too large to be read again.
+/// Serialises a scenario as indented JSON, for files. A very large scenario is written on one line, so that it
+/// stays within the input size limit.
 #[must_use]
 pub fn to_json_pretty(scenario: &Scenario) -> String {
     let json = Json::from(write_fields(FIELDS, scenario));
@@ -328,7 +328,7 @@ pub(in crate::scenario) fn write_fields(names: &[&'static str], run: &Scenario) 
     out
 }
 
-/// The schema of a document.
+/// Returns the JSON schema of scenario files.
 #[cfg(not(target_arch = "wasm32"))]
 pub(in crate::scenario) fn schema(run: &Scenario) -> Value {
     let whole = serde_json::json!({
@@ -340,7 +340,7 @@ pub(in crate::scenario) fn schema(run: &Scenario) -> Value {
     with(describe_fields(FIELDS, run).schema(), whole)
 }
 
-/// Describes an object with these fields.
+/// Builds the schema of an object with these fields.
 #[cfg(not(target_arch = "wasm32"))]
 pub(in crate::scenario) fn describe_fields(names: &[&str], run: &Scenario) -> Shapes {
     let (plain, mut shapes) = (Scenario::plain(run.entry, NODES_USUAL), Shapes::new());
@@ -363,7 +363,8 @@ fn usual_thresholds(run: &Scenario) -> Vec<u32> {
 
 pub(in crate::scenario) type Reader<T> = fn(&Place<'_>, &Scenario) -> Result<T, Refusal>;
 
-/// A form that the first story of the page does without, and whose reader is therefore among the late [`Readers`] there.
+/// Wraps a field's JSON format so that the playground loads its parser on demand from [`LazyReaders`]. Used for
+/// fields that the opening story does not need.
 struct Fetched<F: Form>(F, fn(&Readers) -> Reader<F::Value>);
 
 impl<F: Form> Form for Fetched<F> {
@@ -383,49 +384,49 @@ impl<F: Form> Form for Fetched<F> {
     }
 }
 
-/// The readers that the first picture of the page does without.
+/// Parsing functions that the page loads on demand, because its first frame does not need them.
 pub(in crate::scenario) struct Readers {
     /// Reads the [`RARE`] fields into a scenario.
     rare: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the story into a scenario.
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
-    /// Reads the anchor of a story step.
+    /// Parses a story step's anchor, which specifies the point in the run at which the step is shown.
     pub anchor: fn(&Place<'_>, &Scenario, Refusal) -> Result<crate::scenario::Claim, Refusal>,
-    /// Finds an anchor in a run.
+    /// Finds the position in a run that a story step's anchor refers to.
     pub find_anchor: fn(Anchor, bool, bool, Told, &dyn crate::sim::Cluster) -> Option<Told>,
     /// Reads the scenario that a link leads to.
     pub linked: fn(&str) -> Option<Scenario>,
-    /// Checks a node's name. This needs the tables of Unicode.
+    /// Validates a node's name, which requires the Unicode tables.
     pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
-    /// Read, check and apply the names of clients, values and roles.
+    /// Parses the scenario's custom terms for roles and the manual client. The next three functions collect, check
+    /// and apply custom names.
     terms: Reader<crate::scenario::vocabulary::Terms>,
     manual_values: fn(&Value) -> Vec<String>,
     check_names: fn(&Scenario) -> Result<(), Refusal>,
     pub aliases: fn(&Scenario, crate::model::Lang) -> Vec<crate::model::Alias>,
-    /// Check and complete the starting state.
+    /// Checks whether the starting state is valid.
     pub is_runnable: fn(&Scenario) -> bool,
     pub initial: fn(&Scenario) -> crate::scenario::state::Initial,
     /// Reads the liars.
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
     pub sites: Reader<Vec<crate::model::Site>>,
-    /// Puts them in the order that they have in the text of the document.
+    /// Sorts the sites into the order in which they appear in the JSON text.
     order_sites: fn(Scenario, &str) -> Scenario,
-    /// Reads a client, the settings and the flaws.
     client: Reader<(crate::sim::ClientPlan, crate::scenario::vocabulary::ClientNames)>,
     settings: Reader<crate::model::Settings>,
     flaws: Reader<crate::model::Settings>,
     /// Parses a time with a unit.
     pub with_unit: fn(&str) -> Option<f64>,
-    /// Reads a distribution.
+    /// Parses a delay distribution from JSON.
     pub law: Reader<crate::sim::Delay>,
-    /// Adds the quorums without arbiters to a rule.
+    /// Extends a quorum rule with quorums that exclude arbiters, which vote but store no data.
     pub without_arbiters: fn(&Rule, usize, NodeSet) -> Option<Rule>,
-    /// Writes a value that is refused.
+    /// Formats an invalid value for an error message.
     pub written: fn(&Value) -> String,
-    /// Takes a document out of its Markdown fence.
+    /// Extracts the JSON from a Markdown code block.
     pub unfenced: fn(&str) -> std::borrow::Cow<'_, str>,
-    /// Names the reason why a text is not JSON.
+    /// Explains why a text is not valid JSON.
     pub slip: fn(&str, &serde_json::Error) -> Option<crate::model::Text>,
 }
 
@@ -458,10 +459,11 @@ impl Functions for Readers {
     };
 }
 
-/// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.
+/// The lazily loaded readers. In a code-split page, [`register_readers`] installs them, so their code is in the
+/// wasm part that calls it.
 pub(in crate::scenario) static READERS: Late<Readers> = Late::empty();
 
-/// The late readers, or the refusal of a field that needs them.
+/// Returns the lazily loaded readers, or an error for the field at `place` if they are not loaded yet.
 pub(in crate::scenario) fn needed(place: &Place<'_>) -> Result<&'static Readers, Refusal> {
     READERS.get().ok_or_else(|| not_loaded(place))
 }
@@ -470,13 +472,13 @@ fn not_loaded(place: &Place<'_>) -> Refusal {
     place.refuse(words!("omitted until the page has loaded"))
 }
 
-/// The readers of scripts, which an embed of a built-in protocol does without.
+/// The lazily loaded readers for scripts, which an embed of a built-in protocol does not need.
 pub(in crate::scenario) struct ScriptReaders {
-    /// Reads the exercise of a name.
+    /// Builds the exercise scenario with the given name.
     pub exercise: fn(&str) -> Option<Scenario>,
-    /// Reads a script.
+    /// Parses the `script` field and returns the default scenario for that script with the given number of nodes.
     script: fn(&Fields<'_>, usize) -> Result<Scenario, Refusal>,
-    /// Gives a scenario another script.
+    /// Returns a copy of a scenario with a different script.
     pub rewritten: fn(&Scenario, &str) -> Result<Scenario, Refusal>,
 }
 
@@ -490,13 +492,13 @@ impl Functions for ScriptReaders {
 
 pub(in crate::scenario) static SCRIPT_READERS: Late<ScriptReaders> = Late::empty();
 
-/// Makes all documents readable in a page that is split into parts.
+/// Registers all lazily loaded readers, so that a code-split page can parse any scenario.
 pub fn fill() {
     fill_built_in();
     SCRIPT_READERS.fill();
 }
 
-/// The same for all documents without a script.
+/// Registers the lazily loaded readers for scenarios without a script.
 #[doc(hidden)]
 pub fn fill_built_in() {
     READERS.fill();

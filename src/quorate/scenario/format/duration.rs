@@ -1,10 +1,10 @@
-//! Times with units, such as `"1m30s"`. Documents are always written in milliseconds, without a unit.
+//! Parses times with units, such as `"1m30s"`. Scenarios are always serialised in milliseconds, without a unit.
 
-/// The strings that [`with_unit`] accepts, as a regular expression for the schema.
+/// The strings that [`parse_with_unit`] accepts, as a regular expression for the schema.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) const PATTERN: &str = "^([0-9]+([.][0-9]+)? ?(ms|s|m|min|h) ?)+$";
 
-/// The units in microseconds. A unit precedes those with which it starts.
+/// Each unit and its length in microseconds. A unit is listed before its prefixes, so that `ms` is not read as `m`.
 const UNITS: [(&str, f64); 5] = [("ms", 1e3), ("s", 1e6), ("min", 60e6), ("m", 60e6), ("h", 3_600e6)];
 
 /// Parses one or more numbers with units, and returns their sum in milliseconds.

@@ -1,4 +1,4 @@
-//! Faults in documents: what breaks, and from when until when.
+//! The JSON format of faults in scenario files.
 
 use super::form::*;
 use super::law::Law;
@@ -7,9 +7,9 @@ use crate::model::{NodeId, NodeSet, Span, Time};
 use crate::scenario::{FAULTS_MAX, JUMP_MAX, UNTIL_MAX, of_site, stands_for};
 use crate::sim::{FaultSpec, FaultType, Shutdown};
 
-/// The faults of a run.
+/// The JSON format of a run's fault list.
 pub(in crate::scenario) const FAULTS: FaultList = FaultList;
-/// The faults as they are written: one that hits a site stands for one of each of its nodes.
+/// The fault list as it appears in the file, before each site-wide fault is expanded to one fault per node.
 const WRITTEN: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
 
 /// A fault as it appears in a document, where an agent pause is a `pause` with the flag `agent`.
@@ -148,7 +148,7 @@ fn some_or_all(run: &Scenario) -> Or<Nodes> {
     Nodes.or_usual(NodeSet::full(run.instances()))
 }
 
-/// Makes a clean stop a plain crash if its node also crashes at that time: it has no time to stop.
+/// Turns a clean shutdown into a plain crash if the same node also crashes at that time.
 fn preempt_stops(faults: &mut [FaultSpec]) {
     let crash = |entry: &FaultSpec| {
         matches!(entry.kind, FaultType::Crash { .. }).then(|| (entry.kind.node(), entry.from))
@@ -216,7 +216,7 @@ forms! {
 /// The faults that hit one node rather than links.
 pub(in crate::scenario) const AT_NODES: [&str; 3] = ["crash", "pause", "disk_stall"];
 
-/// A kind of fault, as it stands in a sentence: "…hits S1", "S1 发生…".
+/// Returns the phrase for a kind of fault, such as "a crash", for use in a sentence.
 pub(in crate::scenario) fn said(name: &str) -> Words {
     Words::from(Breakage::said(name).unwrap_or(text!("a fault")))
 }

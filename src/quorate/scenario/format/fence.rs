@@ -1,4 +1,4 @@
-//! Takes a document out of its Markdown fence, and out of the prose that a chat answer has around that.
+//! Extracts a document from a fenced Markdown code block, ignoring surrounding prose such as a chatbot's reply.
 
 use crate::scenario::has_byte;
 use std::borrow::Cow;
@@ -6,30 +6,31 @@ use std::ops::Range;
 
 const MARKS: [&str; 2] = ["```", "~~~"];
 
-/// A fenced block, by positions in bytes.
+/// The byte offsets of a fenced code block.
 struct Block {
     start: usize,
     inside: Range<usize>,
 }
 
-/// A text whose document stands in a fence.
+/// A text that contains a document in a fenced code block.
 pub(crate) struct Fenced<'a> {
     text: &'a str,
     blocks: Vec<Block>,
     inside: Range<usize>,
 }
 
-/// A line outside the document's fence.
+/// A line outside the code block that contains the document.
 pub(crate) struct Outside<'a> {
-    /// Its position in bytes.
+    /// The byte offset of the line.
     pub(crate) place: usize,
     pub(crate) line: &'a str,
-    /// The position of the other block that it opens or stands in; `None` for prose.
+    /// The byte offset of the other code block that this line opens or belongs to, or `None` for prose.
     pub(crate) block: Option<usize>,
 }
 
 impl<'a> Fenced<'a> {
-    /// Chooses the first block with a line of data, or else the first one; `None` if there is no block.
+    /// Selects the first code block that has a data line, or else the first block. Returns `None` if there are no
+    /// blocks.
     pub(crate) fn of(text: &'a str, is_data: fn(&str) -> bool) -> Option<Self> {
         // A history may be large, and searching for one byte is much faster.
         let has = |mark: &&str| has_byte(text, mark.as_bytes()[0]) && text.contains(mark);
@@ -42,7 +43,7 @@ impl<'a> Fenced<'a> {
         Some(Self { text, blocks, inside })
     }
 
-    /// The document alone, in the same position.
+    /// Returns the document, with the preceding text blanked out so that error positions stay correct.
     pub(crate) fn document(&self) -> String {
         blank(&self.text[..self.inside.start]) + &self.text[self.inside.clone()]
     }
@@ -59,7 +60,8 @@ impl<'a> Fenced<'a> {
 }
 
 impl Outside<'_> {
-    /// The position of the JSON that the line has, or of the block with it. Prose may have an object only as code.
+    /// Returns the offset of any JSON on this line, or of the code block that contains it. Inline code in prose is
+    /// ignored.
     fn json(&self) -> Option<usize> {
         let line = self.line.trim_start();
         if begins_object(line) || line.starts_with('"') && line.contains("\":") {
@@ -74,8 +76,8 @@ impl Outside<'_> {
     }
 }
 
-/// The fenced JSON of a text, in the same position. No other JSON is dropped, nor a part of any: it stays, so that the
-/// reader refuses it.
+/// Extracts the JSON from a fenced code block, preserving its position. Any other JSON in the text is kept, so that
+/// the parser reports an error instead of ignoring it.
 pub(crate) fn unfenced(text: &str) -> Cow<'_, str> {
     let Some(fenced) = Fenced::of(text, begins_object) else { return text.into() };
     match fenced.outside().find_map(|outside| Some((outside.json()?, outside.block))) {
@@ -88,12 +90,12 @@ pub(crate) fn unfenced(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Spaces in place of all bytes but the line breaks.
+/// Replaces every byte except line breaks with a space.
 fn blank(text: &str) -> String {
     text.bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect()
 }
 
-/// The lines from a position on, each with its own.
+/// Returns the lines starting at byte `from`, each with its byte offset.
 fn lines(text: &str, from: usize) -> impl Iterator<Item = (usize, &str)> {
     text[from..]
         .split_inclusive('\n')
@@ -105,14 +107,14 @@ fn begins_object(line: &str) -> bool {
     line.trim_start_matches([' ', '\t', '\u{feff}', '[', '(']).starts_with('{')
 }
 
-/// The position of the first object with a field in a line, outside its inline code.
+/// Returns the column of the first non-empty JSON object in a line, ignoring inline code.
 fn object_in(line: &str) -> Option<usize> {
     let mut braces = line.match_indices('{').map(|(column, _)| column);
     let is_code = |column: usize| line[..column].matches('`').count() % 2 == 1;
     braces.find(|column| line[column + 1..].trim_start().starts_with('"') && !is_code(*column))
 }
 
-/// The blocks of a text. One may be closed at the end of its last line, or not at all.
+/// Finds the fenced code blocks in a text. A closing fence may be at the end of the last content line, or missing.
 fn blocks(text: &str) -> Vec<Block> {
     let (mut blocks, mut open, mut mark) = (Vec::new(), None, MARKS[0]);
     for (place, line) in lines(text, 0) {

@@ -1,5 +1,5 @@
-//! Forms: the ways in which values stand in documents. This file has the general ones, and exports all that the
-//! macros of [`super::declare`] need.
+//! A form defines how one type of value is read from JSON, written to JSON and described in the schema. This module
+//! has the general-purpose forms, and re-exports everything that the macros in [`super::declare`] need.
 
 pub(in crate::scenario) use super::reader::{Fields, Name, Place};
 pub(in crate::scenario) use super::writer::{Json, Object};
@@ -11,12 +11,13 @@ use serde_json::Value;
 #[cfg(not(target_arch = "wasm32"))]
 use {super::schema, serde_json::json};
 
-/// A kind of value with its range. `run` is the scenario that the value belongs to, as far as it has been read.
+/// The JSON format of one type of value, including its valid range. In each method, `run` is the scenario that
+/// contains the value, which may be only partly parsed.
 pub(in crate::scenario) trait Form: Sized {
-    /// The value in Rust.
+    /// The Rust type that is read from and written to JSON.
     type Value;
 
-    /// Whether a field of this form must be present.
+    /// Whether a JSON object must contain a field that has this format.
     #[cfg(not(target_arch = "wasm32"))]
     const REQUIRED: bool = true;
 
@@ -24,7 +25,7 @@ pub(in crate::scenario) trait Form: Sized {
 
     fn write(&self, value: &Self::Value, run: &Scenario) -> Json;
 
-    /// The JSON Schema. Here `run` has the greatest number of nodes.
+    /// Returns the JSON Schema. `run` is a scenario with the maximum number of nodes.
     #[cfg(not(target_arch = "wasm32"))]
     fn schema(&self, run: &Scenario) -> Value;
 
@@ -43,12 +44,12 @@ pub(in crate::scenario) trait Form: Sized {
         Or(self, default, Shown::InSchema)
     }
 
-    /// Gives a field a default that depends on the scenario, so that the schema cannot state it.
+    /// Gives a field a default that depends on the scenario, and is therefore omitted from the schema.
     fn or_usual(self, default: Self::Value) -> Or<Self> {
         Or(self, default, Shown::Nowhere)
     }
 
-    /// Gives a field a default that the writer does not leave out.
+    /// Gives a field a default, but writes the field even if it has that value.
     fn or_written(self, default: Self::Value) -> Or<Self> {
         Or(self, default, Shown::Everywhere)
     }
@@ -59,10 +60,10 @@ pub(in crate::scenario) trait Form: Sized {
     }
 }
 
-/// A form with a default.
+/// Wraps a field's JSON format to supply a default value if the field is missing.
 pub(in crate::scenario) struct Or<F: Form>(F, F::Value, Shown);
 
-/// The places that spell out a default.
+/// Where a field's default value is written out.
 #[derive(PartialEq)]
 enum Shown {
     Nowhere,
@@ -71,7 +72,7 @@ enum Shown {
 }
 
 impl<F: Form<Value: Clone + PartialEq>> Or<F> {
-    /// Writes a field that an `in` clause has found.
+    /// Writes a field whose value was matched by an `in` clause of `object!`.
     pub(in crate::scenario) fn put_given(
         &self,
         out: &mut Object,
@@ -113,7 +114,7 @@ impl<F: Form<Value: Clone + PartialEq>> Form for Or<F> {
     }
 }
 
-/// A form whose value may be missing.
+/// Wraps a field's JSON format so that a missing field is read as `None`.
 pub(in crate::scenario) struct Optional<F>(F);
 
 impl<F: Form> Optional<F> {
@@ -154,10 +155,10 @@ impl<F: Form> Form for Optional<F> {
     }
 }
 
-/// A list: the form of its items, and their least and greatest number.
+/// The JSON format of a list, given as the form of its items, its minimum length and its maximum length.
 pub(in crate::scenario) struct List<F>(pub F, pub usize, pub usize);
 
-// Plain loops: `collect` would add several functions to the page for each kind of item.
+// Plain loops keep the wasm small, because `collect` generates several functions for each item type.
 impl<F: Form> Form for List<F> {
     type Value = Vec<F::Value>;
 
@@ -183,7 +184,7 @@ impl<F: Form> Form for List<F> {
     }
 }
 
-/// A whole number from the first to the second.
+/// The JSON format of an integer between an inclusive minimum and maximum.
 pub(in crate::scenario) struct Whole<T>(pub T, pub T);
 
 impl<T: Copy + Into<i64> + TryFrom<i64>> Form for Whole<T> {
@@ -204,7 +205,7 @@ impl<T: Copy + Into<i64> + TryFrom<i64>> Form for Whole<T> {
     }
 }
 
-/// One of several names, each with the value that it stands for.
+/// The JSON format of a value that is chosen by name from a fixed table.
 pub(in crate::scenario) struct Choice<T, const N: usize>(pub [(&'static str, T); N]);
 
 impl<T: Copy + PartialEq, const N: usize> Form for Choice<T, N> {
@@ -224,7 +225,7 @@ impl<T: Copy + PartialEq, const N: usize> Form for Choice<T, N> {
     }
 }
 
-/// Reads a list of at least `least` different nodes and sites. A site may also stand in place of the list.
+/// Reads a list of at least `least` distinct nodes and sites. A single site name is also accepted instead of a list.
 pub(in crate::scenario) fn nodes_at(
     place: &Place<'_>,
     least: usize,
@@ -242,7 +243,7 @@ pub(in crate::scenario) fn nodes_at(
     Ok(set)
 }
 
-/// Any moment of the longest run.
+/// The JSON format of a time between zero and the maximum run duration.
 pub(in crate::scenario) const MOMENT: Moment = Moment(Time(0), DURATION_MAX);
 
 forms! {

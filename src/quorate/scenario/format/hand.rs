@@ -1,4 +1,4 @@
-//! Interventions in documents: what was done by hand to one message or one node.
+//! The JSON format of manual actions, each of which affects one message or one node.
 
 use super::form::*;
 use super::operation::Operation;
@@ -118,7 +118,7 @@ forms! {
     }
 }
 
-/// An intervention's kind, as it stands in a sentence; `None`: any kind.
+/// Returns the phrase for a kind of manual action, or for any kind if `name` is `None`.
 pub(in crate::scenario) fn said(name: Option<&str>) -> Words {
     Words::from(name.and_then(Hand::said).unwrap_or(text!("a manual action is performed")))
 }

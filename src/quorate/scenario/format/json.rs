@@ -1,4 +1,4 @@
-//! Parses JSON, and refuses an object that has a field twice: its author would lose one of the two.
+//! Parses JSON and rejects duplicate keys, because one of the two values would be silently lost.
 
 use super::document::READERS;
 use crate::scenario::DOCUMENT_MAX;
@@ -18,7 +18,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
         let (line, column) = (error.line(), error.column());
         let what = match error.classify() {
             serde_json::error::Category::Eof => text!("an unexpected end of input"),
-            // The only mistake that is not one of syntax.
+            // A duplicate key is the only possible data error.
             serde_json::error::Category::Data => {
                 text!("a duplicate field")
             }
@@ -32,7 +32,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
     })
 }
 
-/// The refusal of a document of `bytes` bytes, more than [`DOCUMENT_MAX`].
+/// Returns the error for a document whose size, `bytes`, exceeds [`DOCUMENT_MAX`].
 #[must_use]
 pub fn too_large(bytes: usize) -> Refusal {
     let (most, kb) = (DOCUMENT_MAX / 1024, bytes.div_ceil(1024));
@@ -41,7 +41,7 @@ pub fn too_large(bytes: usize) -> Refusal {
     Refusal { path: String::new(), expected, found }
 }
 
-/// The keys of the object in a top-level field, in the order in which they are written.
+/// Returns the keys of the object in a top-level field, in source order.
 pub(super) fn keys_of(text: &str, field: &str) -> Vec<String> {
     let text = super::fence::unfenced(text.trim_start_matches('\u{feff}'));
     Keys(Some(field)).deserialize(&mut serde_json::Deserializer::from_str(&text)).unwrap_or_default()
@@ -79,7 +79,7 @@ impl<'de> Visitor<'de> for Keys<'_> {
     }
 }
 
-/// A value in which no object has a field twice.
+/// A JSON value without duplicate keys.
 struct Single(Value);
 
 impl<'de> Deserialize<'de> for Single {

@@ -1,4 +1,4 @@
-//! Distributions of delays in documents: a number for a constant, or an object that names the distribution.
+//! The JSON format of delay distributions: a number for a constant delay, or an object that names the distribution.
 
 use super::form::*;
 use crate::model::Span;

@@ -1,4 +1,4 @@
-//! Liars in documents: the names of their twins, and their lies.
+//! The JSON format of Byzantine nodes, their twins and their falsified messages.
 
 use super::document::needed;
 use super::form::*;
@@ -6,10 +6,11 @@ use crate::model::{Forgery, Lie, NODES_MAX, NodeId, NodeSet};
 use crate::scenario::LIES_MAX;
 use crate::sim::NTH_MAX;
 
-/// The signs after a node's name that make it its twin's. Editors turn the first into the others.
+/// The suffixes that turn a node's name into its twin's name. Text editors may replace the apostrophe with the
+/// other two.
 const PRIMES: [char; 3] = ['\'', '′', '’'];
 
-/// A liar as it is read.
+/// One entry of the `liars` list in a scenario file.
 struct Liar {
     twin: NodeId,
 }
@@ -101,7 +102,7 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Ref
     Ok(twins)
 }
 
-/// Reads the name of a twin; `None` if it does not end like one.
+/// Parses the name of a Byzantine node's twin, such as `S1'`. Returns `None` if the name has no twin suffix.
 pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId, Refusal>> {
     // The trace numbers twins after the nodes.
     let mut twins =
@@ -122,7 +123,7 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
     Some(twin.ok_or_else(|| place.refuse(words!("a node, or the twin of a node in `liars`"))))
 }
 
-/// Refuses twins where only nodes can stand.
+/// Returns an error if `nodes` contains a twin.
 pub(super) fn originals(place: &Place<'_>, nodes: NodeSet, run: &Scenario) -> Result<NodeSet, Refusal> {
     let has_twin = !nodes.minus(NodeSet::full(run.weights.len())).is_empty();
     if has_twin {

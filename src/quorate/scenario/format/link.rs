@@ -1,4 +1,4 @@
-//! Share links: the fragment of the address contains the whole scenario, so no server stores anything.
+//! Share links. The URL fragment contains the whole scenario, so nothing is stored on a server.
 //!
 //! ```text
 //! #scenario=raft/leader-crash&t=1200      one of the gallery, unmodified, at 1,200 ms
@@ -9,7 +9,8 @@
 //! #scenario=raft/sandbox&t=9000&live=1    a run that carries on from that moment, whatever its duration
 //! ```
 //!
-//! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
+//! Parsing tolerates the changes that email and chat clients make to links: line wrapping, percent-encoding and
+//! trailing punctuation.
 
 use super::document::{READERS, from_json_with_any_state};
 use super::json::parse;
@@ -24,20 +25,20 @@ use base64ct::{Base64UrlUnpadded, Encoding as _};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-/// The longest link that is read; no document of [`DOCUMENT_MAX`] bytes gives a longer one.
+/// The maximum accepted link length in bytes. It is enough for any document of up to [`DOCUMENT_MAX`] bytes.
 pub const LINK_MAX: usize = 2 * DOCUMENT_MAX;
 
 const VERSION: &str = "1.";
-/// How often a link may have been percent-encoded on its way.
+/// The maximum number of layers of percent-encoding that are removed from a link.
 const ENCODINGS_MAX: usize = 3;
-/// The slowest and smallest compression of `deflate`.
+/// The `deflate` level with the best compression.
 const LEVEL: u8 = 9;
-/// The largest document, in bytes, that is compressed at [`LEVEL`]. A larger one could stop a page.
+/// The largest document, in bytes, that is compressed at [`COMPRESSION_BEST`]. A larger document could freeze the page.
 const THOROUGH_MAX: usize = 24 * 1024;
-/// The fastest compression of `deflate`.
+/// The fastest `deflate` level.
 const LEVEL_FAST: u8 = 1;
 
-/// The fragment, with its `#`, that opens a scenario, at the moment `at` if given.
+/// Returns the URL fragment, including `#`, that opens a scenario, optionally at time `at`.
 #[must_use]
 pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
     let document = to_json(scenario);
@@ -48,35 +49,35 @@ pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
     link + &of_moment(at)
 }
 
-/// A text as the value of a link's field.
+/// Compresses and base64-encodes a text for use as a link parameter.
 pub(crate) fn packed(text: &str) -> String {
     let level = if text.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
     format!("{VERSION}{}", Base64UrlUnpadded::encode_string(&compress_to_vec(text.as_bytes(), level)))
 }
 
-/// The end of a link that names a moment; empty if there is none.
+/// Returns the `&t=…` link parameter for a time, or an empty string for `None`.
 #[must_use]
 pub fn of_moment(at: Option<Time>) -> String {
     at.map(|at| format!("&t={}", at.as_ms())).unwrap_or_default()
 }
 
-/// The end of a link to somebody's attempt at a goal: names the goal, by its beat, and the lesson, by its
-/// link, so that the goal is shown wherever the attempt is opened.
+/// Returns the link parameters for an attempt at a goal. They identify the goal's story step and the lesson, so
+/// that the goal is shown wherever the attempt is opened.
 #[must_use]
 pub fn of_goal(lesson: &str, beat: usize) -> String {
     let (_, value) = lesson.split_once('=').unwrap_or_default();
     format!("&goal={beat}&of={value}")
 }
 
-/// The lesson whose goal a fragment names; `None` if it names none, or one that cannot be read.
+/// Returns the lesson that a fragment's `of` parameter refers to, or `None` if it is missing or invalid.
 #[must_use]
 pub fn lesson_of(fragment: &str) -> Option<Scenario> {
     let value = field(fragment, "of")?;
     if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&bare(&value)) }
 }
 
-/// The part of a link that names the original of an edited copy. Of a scenario outside the gallery, only the title and the
-/// conditions are included, because its story may have secret solutions.
+/// Returns the link parameter that identifies the original of an edited scenario. For a scenario outside the
+/// gallery, it includes only the title and the run's configuration, because the story may contain secret solutions.
 #[must_use]
 pub fn of_original(original: &Scenario) -> String {
     match to_link(original, None).strip_prefix("#scenario=") {
@@ -88,13 +89,13 @@ pub fn of_original(original: &Scenario) -> String {
     }
 }
 
-/// Whether a fragment names an original or the lesson of a goal, readable or not.
+/// Returns whether a fragment refers to an original scenario or to a goal's lesson, even an invalid one.
 #[must_use]
 pub fn names_original(fragment: &str) -> bool {
     ["original", "of"].iter().any(|name| field(fragment, name).is_some())
 }
 
-/// Whether a fragment asks for a live run.
+/// Returns whether a URL fragment enables the `live` parameter, which opens the scenario as a live run.
 #[must_use]
 pub fn is_live_link(fragment: &str) -> bool {
     match field(fragment, "live") {
@@ -103,7 +104,7 @@ pub fn is_live_link(fragment: &str) -> bool {
     }
 }
 
-/// The original that a fragment names; `None` if it names none.
+/// Parses the original scenario that a fragment refers to, or returns `None` if there is no such parameter.
 #[must_use]
 pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
     let value = field(fragment, "original")?;
@@ -114,8 +115,8 @@ pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
     })
 }
 
-/// The fragment of an address; `None` if it has none. The address may be percent-encoded within another one, as mail
-/// filters and redirects do it.
+/// Returns the fragment of a URL, if any. The URL may be percent-encoded inside another URL, as mail filters and
+/// redirects do.
 pub(crate) fn fragment_of(address: &str) -> Option<String> {
     let mut address = address.to_owned();
     for _ in 0..ENCODINGS_MAX {
@@ -131,7 +132,7 @@ pub(crate) fn fragment_of(address: &str) -> Option<String> {
     None
 }
 
-/// A fragment in which `=` and `&` stand as they are.
+/// Removes the leading `#` from a fragment and decodes escaped `=` and `&` separators.
 fn plain(fragment: &str) -> String {
     let mut fragment = fragment.trim_start_matches('#').replace("&amp;", "&");
     for _ in 0..ENCODINGS_MAX {
@@ -142,15 +143,14 @@ fn plain(fragment: &str) -> String {
     fragment
 }
 
-/// The value of a field of a fragment.
+/// Returns the decoded value of a parameter in a URL fragment.
 pub(crate) fn field(fragment: &str, name: &str) -> Option<String> {
     let fragment = plain(fragment);
     let mut fields = fragment.split('&').filter_map(|field| field.split_once('='));
     fields.find(|(known, _)| *known == name).map(|(_, value)| decoded(value))
 }
 
-/// A name, a number or a packed document without the breaks of wrapped and quoted lines, and without the punctuation of
-/// the sentence around the link.
+/// Removes whitespace, email quote markers and trailing punctuation from a parameter value.
 fn bare(value: &str) -> String {
     let value =
         value.trim_end_matches(|last: char| !last.is_ascii_alphanumeric() && last != '-' && last != '_');
@@ -160,19 +160,19 @@ fn bare(value: &str) -> String {
         .collect()
 }
 
-/// The scenario of a fragment (with or without its `#`), and the moment if the fragment names one. `None` if
-/// it names no scenario. Unknown fields are ignored: they may belong to the embedding page.
+/// Parses the scenario and the optional time from a URL fragment, with or without its `#`. Returns `None` if the
+/// fragment names no scenario. Unknown parameters are ignored, because they may belong to the embedding page.
 ///
 /// # Errors
-/// If the link is damaged or too large, or its scenario is unknown or invalid.
+/// Fails if the link is corrupt or too large, or its scenario is unknown or invalid.
 pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
     read_link(fragment, from_json)
 }
 
-/// Like [`from_link`], but see [`from_json_with_any_state`].
+/// Like [`from_link`], but allows an invalid starting state, as [`from_json_with_any_state`] does.
 ///
 /// # Errors
-/// If anything but the starting state is wrong.
+/// Fails if anything other than the starting state is invalid.
 pub fn from_link_with_any_state(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
     read_link(fragment, from_json_with_any_state)
 }
@@ -190,13 +190,13 @@ fn read_link(
     let mut scenario = match (field("s"), field("json"), field("scenario")) {
         (Some(packed), ..) => read(&unpacked(&packed)?)?,
         (None, Some(document), _) => read(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
-        // An embed passes on as a name whatever does not begin like JSON, such as a document in its fence.
+        // An embed passes any text that does not start like JSON as a name, including a document in a code block.
         (None, None, Some(document)) if document.contains('{') => read(&document)?,
         (None, None, Some(id)) => gallery::read(&bare(&id)).ok_or_else(|| unknown(&id))?,
         (None, None, None) if is_live_link(fragment) => Scenario::sandbox(&PROTOCOLS[0]),
         (None, None, None) => return Ok(None),
     };
-    // A live run has been played at least up to its moment.
+    // A live run lasts at least until the time in its link.
     let own = scenario.duration;
     if is_live_link(fragment) {
         scenario.duration = DURATION_MAX;
@@ -206,8 +206,8 @@ fn read_link(
     Ok(Some((scenario, at)))
 }
 
-/// The ids of the protocols that the scenario of a fragment runs, as far as they can be told without reading it. The second
-/// protocol of a scenario in the gallery is only known once the first one is loaded.
+/// Returns the IDs of the protocols that a link's scenario needs, without fully parsing the scenario. The second
+/// protocol of a gallery scenario is known only once the first is loaded.
 #[must_use]
 pub fn protocols_in(fragment: &str) -> Vec<String> {
     let text = match field(fragment, "s") {
@@ -227,7 +227,7 @@ pub fn protocols_in(fragment: &str) -> Vec<String> {
 }
 
 impl Scenario {
-    /// The scenario in which the lesson continues; `None` if it ends here, or if `next` names nothing.
+    /// Returns the next scenario of the lesson, or `None` if `next` is empty or invalid.
     #[must_use]
     pub fn leads_to(&self) -> Option<Self> {
         let named = format!("scenario={}", self.next);
@@ -236,12 +236,12 @@ impl Scenario {
     }
 }
 
-/// The scenario that an address asks for by its fragment. `None` only if the fragment is empty, or only says
-/// how to show what is open (`#open=present`).
+/// Parses the scenario from the page's URL fragment. Returns `None` only if the fragment is empty or just selects a
+/// view (`#open=present`).
 ///
 /// # Errors
-/// As [`from_link`], and if the fragment asks for something else: with a mistyped field name, silently
-/// opening the default scenario would mislead.
+/// Fails like [`from_link`], and also for any other fragment that names no scenario. Otherwise, a mistyped
+/// parameter would silently open the default scenario.
 pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
     let found = from_link(fragment)?;
     let asked = fragment.strip_prefix('#').unwrap_or(fragment);
@@ -256,7 +256,7 @@ fn unpack(packed: &str) -> Result<Scenario, Refusal> {
     from_json(&unpacked(packed)?)
 }
 
-/// The text that [`packed`] was given.
+/// Decodes and decompresses a link parameter that [`encode_payload`] produced.
 pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
     let damaged = || {
         let expected = words!("a complete Quorate link");
@@ -277,7 +277,7 @@ pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
     String::from_utf8(text).map_err(|_| damaged())
 }
 
-/// Reads a moment in ms; one after the end of the run becomes the end.
+/// Parses a time in milliseconds, clamped to the end of the run.
 pub(crate) fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
     let ms: Option<f64> = bare(text).parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
     let us = ms.map(|ms| (ms * 1e3).round().min(DURATION_MAX.0 as f64) as u64);
@@ -285,7 +285,7 @@ pub(crate) fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
     Ok(Time(Span(us).min(scenario.duration).0))
 }
 
-/// The most existing names that are suggested for an unknown one.
+/// The maximum number of names that are suggested for an unknown scenario.
 const NAMED_MAX: usize = 4;
 
 fn unknown(id: &str) -> Refusal {
@@ -309,7 +309,7 @@ fn unknown(id: &str) -> Refusal {
     )
 }
 
-/// The edit distance between two names (Levenshtein): letters left out, inserted or replaced.
+/// Returns the Levenshtein distance between two names.
 fn mistakes(meant: &str, typed: &str) -> usize {
     let mut row: Vec<usize> = (0..=typed.len().min(ID_MAX)).collect();
     for (line, meant) in meant.bytes().enumerate() {

@@ -1,32 +1,36 @@
-//! The marks of the fields in [`super::document`]. Every list of fields follows from them.
+//! Flags that classify the fields in [`super::document`]. All lists of fields are derived from them.
 //!
-//! A field without marks is a condition of the run: another protocol gets it too, no goal allows a change of it, and
-//! `quorate exec` says that it does not apply it.
+//! A field without flags is kept when the protocol changes, cannot be edited to reach a goal, and is reported as
+//! ignored by `quorate exec`.
 
-/// A set of marks.
+/// A bit set of field flags.
 pub(in crate::scenario) type Marks = u16;
 
-/// Every document has it.
+/// The field is required in every scenario file.
 pub(in crate::scenario) const REQUIRED: Marks = 1;
-/// The first picture of the page does without it. It is read after the others.
+/// The page's first frame does not need the field, so its reader is loaded lazily and runs after the others.
 pub(in crate::scenario) const RARE: Marks = 1 << 1;
-/// It is read last, as it refers to the complete run.
+/// The field is read last, because it refers to the complete scenario.
 pub(in crate::scenario) const LAST: Marks = 1 << 2;
-/// It is another way to write a different field.
+/// The field is an alternative way to write another field.
 pub(in crate::scenario) const ALIAS: Marks = 1 << 3;
-/// A goal's solution may change it.
+/// Marks a scenario field that the solution to a lesson's goal may change.
 pub(in crate::scenario) const RUN: Marks = 1 << 4;
-/// It belongs to the protocol: a second one has it for itself, and [`under`](crate::scenario::Scenario::under) drops it.
+/// The field is protocol-specific. A second protocol has its own value, and
+/// [`with_protocol`](crate::scenario::Scenario::with_protocol) resets it.
 pub(in crate::scenario) const OWN: Marks = 1 << 5;
-/// It is said about the run: [`unsaid`](crate::scenario::Scenario::unsaid) drops it, and no goal minds it.
+/// The field only describes the run. [`without_annotations`](crate::scenario::Scenario::without_annotations)
+/// removes it, and goals ignore changes to it.
 pub(in crate::scenario) const SAID: Marks = 1 << 6;
-/// It changes only what is shown, and no goal minds it.
+/// The field affects only the display, so goals ignore changes to it.
 pub(in crate::scenario) const SHOWN: Marks = 1 << 7;
-/// `fit_topology` fits it to the number of nodes. A goal allows that change of it, and no other.
+/// Marks a scenario field that describes the cluster's topology. It is adjusted when the node count changes, and a
+/// lesson's goals allow no other change to it.
 pub(in crate::scenario) const FITTED: Marks = 1 << 8;
-/// With another value, the run is no longer the model of its real cluster.
+/// If the field changes, the scenario no longer models the real cluster that it was generated from.
 pub(in crate::scenario) const MODEL: Marks = 1 << 9;
-/// `quorate exec` applies it.
+/// Marks a scenario field that `quorate exec` honours when it runs an external program.
 pub(in crate::scenario) const EXEC: Marks = 1 << 10;
-/// The explorer applies it, or tries all that it could change.
+/// Marks a scenario field that the state-space explorer either applies or covers by exploring every behaviour that
+/// it could affect.
 pub(in crate::scenario) const EXPLORED: Marks = 1 << 11;

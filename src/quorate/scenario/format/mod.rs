@@ -1,4 +1,4 @@
-//! Documents and links: how each part of a scenario is read, written and described in the schema.
+//! The format of scenario files and share links, with a reader, a writer and a schema for each part of a scenario.
 
 #[macro_use]
 mod declare;

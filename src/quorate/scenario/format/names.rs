@@ -1,11 +1,11 @@
-//! The names of nodes in documents. A name stands wherever the node's id may, and takes precedence over an id.
+//! Custom node names in scenario files. A name is accepted wherever a node ID is, and takes precedence over an ID.
 
 use super::form::*;
 use crate::model::{Lang, Names, NodeId};
 use crate::scenario::picture::hides_an_id;
 use crate::scenario::{NAME_MAX, Task};
 
-/// Words that claims and quorum rules have in the place of a node.
+/// Keywords of claims and quorum rules, which cannot be used as node names.
 const RESERVED: [&str; 5] = ["anywhere", "everywhere", "choose", "majority", "dual"];
 
 forms! {
@@ -32,10 +32,10 @@ forms! {
 }
 
 impl Scenario {
-    /// The scenario with another name for a node; an empty name takes its own away.
+    /// Returns a copy with a node renamed. An empty name removes the node's custom name.
     ///
     /// # Errors
-    /// If the name is too long, is that of another node, or is more than plain words.
+    /// Fails if the name is too long, is already in use or contains unsupported characters.
     pub fn with_name(&self, node: NodeId, name: &str) -> Result<Self, Refusal> {
         if self.sites.iter().any(|site| site.name.to_lowercase() == name.trim().to_lowercase()) {
             return Err(
@@ -51,7 +51,7 @@ impl Scenario {
         let mut named = Self { names, ..self.clone() };
         named.fit_names();
         super::vocabulary::check(&named)?;
-        // An id in a sentence must go on meaning the same node.
+        // A node ID in the author's text must still refer to the same node.
         let changes = |(_, node): (_, NodeId)| named.is_id_taken(node) != self.is_id_taken(node);
         let is_affected =
             |text: &&Words| Lang::ALL.iter().any(|lang| Names::ids(text.own(*lang)).any(changes));
@@ -78,13 +78,14 @@ impl Scenario {
     }
 }
 
-/// Whether a name has only letters, digits, inner spaces, a few signs and `more_signs`.
+/// Returns whether a name contains only letters, digits, inner spaces, `-_.:` and the characters in `more_signs`.
 pub(super) fn is_plain(name: &str, more_signs: &str) -> bool {
     let is_sign = |letter| " -_.:".contains(letter) || more_signs.contains(letter);
     name.chars().all(|letter| letter.is_alphanumeric() || is_sign(letter)) && name.trim() == name
 }
 
-/// What a name should be instead; `None` if it can stand for a node beside the `earlier` names.
+/// Validates a node's name against the `earlier` names. Returns a description of what is expected, or `None` if the
+/// name is valid.
 pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Words> {
     // An id is free once its node has another name. Only later nodes can take it, so removing the last nodes is safe.
     let owner =
@@ -111,14 +112,15 @@ pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Word
     }
 }
 
-/// Names from elsewhere as a scenario can have them: shortened, with a hyphen for each other sign, and all different.
+/// Converts imported names to valid, distinct node names by shortening them and replacing unsupported characters
+/// with hyphens.
 pub(crate) fn fitted_names<'a>(names: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut fitted: Vec<String> = Vec::new();
     for name in names {
         let plain =
             |letter: char| if letter.is_alphanumeric() || " _.:".contains(letter) { letter } else { '-' };
         let letters: Vec<char> = name.trim().chars().map(plain).collect();
-        // Long names mostly differ in their ends.
+        // Long names usually differ at the start or the end, so the middle is removed.
         let short = |most: usize| match letters.len() > most {
             true => {
                 let (head, tail) =
@@ -141,7 +143,7 @@ pub(crate) fn fitted_names<'a>(names: impl Iterator<Item = &'a str>) -> Vec<Stri
     fitted
 }
 
-/// A node as documents write it.
+/// Returns the name or ID with which a node is written in a scenario file.
 pub(in crate::scenario) fn written(node: NodeId, run: &Scenario) -> String {
     if let Some(original) = node.index().checked_sub(run.weights.len()).and_then(|place| run.twins.get(place))
     {
@@ -158,12 +160,12 @@ pub(super) fn reference(node: NodeId, run: &Scenario) -> String {
     if run.is_id_taken(node) { written(node, run) } else { node.to_string() }
 }
 
-/// A quorum rule with a [`reference()`] in place of each id.
+/// Replaces each node ID in a quorum rule with its [`unambiguous_id()`].
 pub(super) fn with_references(rule: &str, run: &Scenario) -> String {
     Names::default().renamed(&run.nodes().map(|node| reference(node, run)).collect::<Vec<_>>()).apply(rule)
 }
 
-/// A quorum rule with the id of each node in place of its name.
+/// Replaces each node name in a quorum rule with the node's ID.
 pub(super) fn with_ids(rule: &str, names: &[String]) -> String {
     let mut named: Vec<_> =
         NodeId::all(names.len()).zip(names).filter(|(_, name)| !name.is_empty()).collect();

@@ -1,4 +1,4 @@
-//! Operations in documents: the requests that can be proposed by hand.
+//! The JSON format of the operations in manual client requests.
 
 use super::form::*;
 use crate::model::{Key, Op, Path, TreeOp, Value};
@@ -124,7 +124,7 @@ variants! {
     else Op::Reweigh { .. } | Op::Prolong { .. } | Op::Clock { .. } | Op::End { .. } => Self.write(&Op::Noop, run);
 }
 
-/// The value that a document refers to. A name takes precedence over a value's own letters.
+/// Parses a client value. A custom name takes precedence over a built-in value name.
 pub(super) fn value_of(word: &str, run: &Scenario) -> Option<Value> {
     run.named_values()
         .iter()
@@ -133,7 +133,8 @@ pub(super) fn value_of(word: &str, run: &Scenario) -> Option<Value> {
         .or_else(|| Value::parse(word))
 }
 
-/// A value as documents write it. The name of a manual value exists only while a request introduces it.
+/// Formats a client value for a scenario file. The custom name of a manually written value is used only while a
+/// manual request defines it.
 pub(super) fn written_value(value: Value, run: &Scenario) -> String {
     let introduces = |action: &Intervention| {
         matches!(action, Intervention::Propose { op, .. }

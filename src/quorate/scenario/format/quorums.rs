@@ -1,13 +1,13 @@
-//! Quorums that votes do not decide.
+//! Quorum systems that are not defined by vote thresholds.
 //!
 //! ```json
 //! {"grid": {"rows": 2, "columns": 3}}
 //! {"prepare": "S1*S2*S3 + S4*S5*S6", "accept": "dual"}
 //! ```
 //!
-//! A well-known system is for all phases, such that quorums meet where the protocol needs it. Otherwise, each phase
-//! has a rule in the notation of quoracle (see [`crate::quorum::spec`]), and a phase without a rule has votes. `dual`
-//! stands for all sets that meet every quorum of the first rule.
+//! A named system, such as a grid, applies to all phases and makes quorums overlap wherever the protocol requires
+//! it. Alternatively, each phase can have a rule in quoracle's notation (see [`crate::quorum::spec`]), and a phase
+//! without a rule uses its vote threshold. `dual` means all sets that intersect every quorum of the first rule.
 
 use super::form::*;
 use crate::model::{COPIES, NODES_MAX, NodeSet, PhaseWord, SettingValue, Setup, Spec};
@@ -15,24 +15,24 @@ use crate::quorum::{Expr, Part, System, answerable, rules as rules_of};
 use crate::scenario::error::Found;
 use serde_json::{Map, Value};
 
-/// The longest text of a rule, in characters.
+/// The maximum length of a quorum rule, in characters.
 const RULE_MAX: usize = 2_000;
 
-/// The rule that follows from the first one.
+/// The keyword for the dual of the first rule, whose quorums intersect all quorums of that rule.
 pub(super) const DUAL: &str = "dual";
 
-/// The quorums of a run, if votes do not decide all of them.
+/// A quorum system that replaces the vote thresholds of some or all phases.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Quorums {
-    /// A well-known system, for all phases.
+    /// A named system, such as a grid, that applies to all phases.
     System(System),
-    /// The rules of some phases, by the ids of the phases.
+    /// Explicit quorum rules, keyed by phase ID.
     Rules(Vec<(&'static str, Expr)>),
 }
 
 impl Quorums {
-    /// The same quorums for another protocol: a rule stays with the phase of the same name. `None` if there is
-    /// no such phase.
+    /// Adapts the quorums to another protocol, keeping the rules of phases with the same name. Returns `None` if no
+    /// rule remains.
     #[must_use]
     pub fn under(self, spec: &'static Spec) -> Option<Self> {
         let Self::Rules(mut own) = self else { return Some(self) };
@@ -40,11 +40,11 @@ impl Quorums {
         (!own.is_empty()).then_some(Self::Rules(own))
     }
 
-    /// The quorums of a scenario with another rule for one phase, in its notation; without a text, votes decide
-    /// it.
+    /// Returns the scenario's quorums with the rule of one phase replaced by `text`. If `text` is empty, the phase
+    /// uses its vote threshold.
     ///
     /// # Errors
-    /// If the text is not a rule about the scenario's nodes, or such quorums cannot decide in its protocol.
+    /// Fails if the text is not a valid rule over the scenario's nodes, or the protocol cannot use such quorums.
     pub fn with_rule(scenario: &Scenario, phase: usize, text: &str) -> Result<Option<Self>, Refusal> {
         let (spec, rule) = (scenario.spec(), scenario.rule());
         let texts = spec.phases.iter().enumerate().map(|(place, word)| {
@@ -57,7 +57,8 @@ impl Quorums {
         QuorumsForm.read(&Place::named("quorums", &texts), scenario)
     }
 
-    /// The rule of each phase of a protocol; `None`: votes decide, or all nodes are needed.
+    /// Returns the quorum expression of each protocol phase. An entry is `None` if the phase uses a vote threshold
+    /// or needs all nodes.
     #[must_use]
     pub fn of_phases(&self, spec: &Spec) -> Vec<Option<Expr>> {
         let own = match self {
@@ -69,14 +70,15 @@ impl Quorums {
     }
 }
 
-/// A phase whose quorums must meet each other gets sets that meet all others. If the quorums of two different phases
-/// must meet, one phase gets the rule for reads and the other the rule for writes.
+/// Assigns a quorum system's rules to a protocol's phases. A phase whose quorums must overlap each other gets
+/// quorums that overlap all others. If two different phases must overlap, one gets the read rule and the other the
+/// write rule.
 fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
     let Some([reads, writes, both]) = rules_of(system) else { return Vec::new() };
     let mut sides: Vec<Option<bool>> = Vec::new();
     for phase in 0..spec.phases.len() {
         let near = |other: usize| {
-            // A protocol that promises nothing of its quorums still has one phase to read and one to write.
+            // A protocol that requires no overlap still has one read phase and one write phase.
             spec.must_meet.is_empty() && other != phase
                 || spec
                     .must_meet
@@ -84,7 +86,7 @@ fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
                     .any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(phase, other)))
         };
         let free = |side: bool| !(0..phase).any(|other| near(other) && sides[other] == Some(side));
-        // For all of several phases that must meet each other, two sides do not suffice.
+        // The read and write rules are not enough if three or more phases must all overlap.
         sides.push(if near(phase) { None } else { [false, true].into_iter().find(|side| free(*side)) });
     }
     let rule = |side: Option<bool>| match side {
@@ -100,8 +102,8 @@ fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
 }
 
 impl Scenario {
-    /// The nodes whose quorums can decide: all, unless the protocol has nodes of another kind. None if it needs
-    /// every node or none, or if groups decide.
+    /// Returns the nodes that can form quorums, which excludes nodes with other roles in the protocol. Empty if the
+    /// protocol needs all nodes or none, or has several voting groups.
     #[must_use]
     pub fn deciding(&self) -> NodeSet {
         if self.spec().phases.iter().all(PhaseWord::is_unanimous) {
@@ -123,8 +125,8 @@ impl Scenario {
         expected.map_or(Ok(()), |expected| Err(refuse(&Place::named("quorums", &Value::Null), expected)))
     }
 
-    /// The reason that the quorums cannot decide in this run, worded to follow "should be" and 应为; `None` if they
-    /// can.
+    /// Returns why the quorum system is unusable in this scenario, worded to follow "must be" and 应为, or `None` if
+    /// it is usable.
     #[must_use]
     pub fn no_quorums(&self) -> Option<Words> {
         self.quorums.as_ref()?;
@@ -143,7 +145,7 @@ impl Scenario {
         } else if copies < nodes {
             Some(words!("omitted unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
         } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
-            // The diagrams of well-known systems are small.
+            // The decision diagrams of the named systems are small.
             None
         } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
             Some(words!("simpler (or the nodes must have fewer distinct weights)"))
@@ -181,8 +183,8 @@ forms! {
     }
 }
 
-/// The description of a system or of one of its parts. It is not in [`System::KINDS`], as the page downloads that
-/// table. A test of the schema finds missing descriptions.
+/// Returns the schema description of a quorum system or one of its parameters. These texts are kept out of
+/// [`System::KINDS`], because the page downloads that table. A schema test detects missing descriptions.
 #[cfg(not(target_arch = "wasm32"))]
 fn description(path: &[&str]) -> &'static str {
     match path {
@@ -220,12 +222,12 @@ fn description(path: &[&str]) -> &'static str {
     }
 }
 
-/// Refuses rules that cannot decide, whatever their notation.
+/// Returns the error for rules that are well-formed but unusable.
 fn refuse(place: &Place<'_>, expected: Words) -> Refusal {
     Refusal { found: Found::Value(words!("unsupported quorum rules")), ..place.refuse(expected) }
 }
 
-/// Reads the quorums of a scenario; `None` if votes decide every phase.
+/// Reads the quorums of a scenario. Returns `None` if every phase uses a vote threshold.
 fn read(place: &Place<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
     let (nodes, spec) = (run.weights.len(), run.spec());
     let phases = spec.phases.iter().map(|phase| phase.id);
@@ -234,7 +236,7 @@ fn read(place: &Place<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
     let fields = place.fields(&known)?;
     match systems.iter().enumerate().find_map(|(kind, name)| Some((kind, fields.get(name)?))) {
         Some((kind, own)) => {
-            // A system decides every phase.
+            // A named system applies to every phase, so no other field is allowed.
             place.fields(&systems)?.one_of(&systems)?;
             let system = system(kind, &own)?;
             let n = system.nodes();
@@ -292,7 +294,6 @@ fn system(kind: usize, place: &Place<'_>) -> Result<System, Refusal> {
     Ok(System::of(kind, &known.iter().map(part).collect::<Result<Vec<_>, Refusal>>()?))
 }
 
-/// Writes quorums.
 fn write(quorums: &Quorums, run: &Scenario) -> Json {
     let mut out = Object::default();
     match quorums {

@@ -1,8 +1,7 @@
-//! A place in a document: reads a value of one kind within its bounds, or refuses it and says what belongs
-//! there.
+//! Reads typed, range-checked values from a JSON document, with errors that say what was expected.
 //!
-//! Documents are not read with serde's derived readers, because a refusal must name the place and say in
-//! two languages what is expected there.
+//! Serde's derived deserialisers are not used, because an error must give the field's path and describe the
+//! expected value in two languages.
 
 use crate::model::{NodeId, NodeSet, Span, SpanRange, is_control, said};
 use crate::scenario::Words;
@@ -11,32 +10,32 @@ use crate::scenario::words;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
-/// A value in a document, or a missing one, with its path.
+/// A position in a JSON document, with its path and the value there, if any.
 #[derive(Clone, Debug)]
 pub(crate) struct Place<'a> {
-    /// The path of the value, or that of its list. Lists may be long, so their items share it.
+    /// The path of the value or, for a list item, of its list. Items share the path because lists may be long.
     path: Rc<str>,
-    /// The index of the value in that list.
+    /// The index of the value, if it is a list item.
     item: Option<usize>,
     value: Option<&'a Value>,
 }
 
-/// The fields of an object, all with known names.
+/// A JSON object whose keys have all been checked against the known field names.
 #[derive(Clone, Debug)]
 pub(crate) struct Fields<'a> {
     path: String,
     map: &'a Map<String, Value>,
 }
 
-/// An entry in the list of an object's fields.
+/// A declaration of a field, or a set of variants, that an object may contain.
 pub(in crate::scenario) enum Name {
     Field(&'static str),
-    /// The fields of one of several variants: their tags, and the list of each.
+    /// A choice of variants, given as their tags and the fields of each variant.
     OneOf(&'static [&'static str], &'static [&'static [Name]]),
 }
 
 impl Name {
-    /// Adds the field, or the tags, unless they are known already.
+    /// Adds the field's name, or the variants' tags, to `known`. A field is added only once.
     fn add_to(&self, known: &mut Vec<&'static str>) {
         match self {
             Self::Field(name) if known.contains(name) => {}
@@ -46,19 +45,20 @@ impl Name {
     }
 }
 
-/// The most characters of a wrong value that a refusal quotes.
+/// The maximum number of characters of an invalid value that an error quotes.
 const SHOWN_MAX: usize = 40;
-/// The most names that a refusal lists. A longer list is cut to the `NEAR` names that begin most like the wrong one.
+/// The maximum number of valid names that an error lists. Beyond that, it suggests the `SUGGESTION_COUNT` names
+/// that share the longest prefix with the input.
 const NAMES_MAX: usize = 24;
 const NEAR: usize = 4;
 
 impl<'a> Place<'a> {
-    /// The whole document.
+    /// Creates a cursor at the root of a document.
     pub(crate) fn root(value: &'a Value) -> Self {
         Self::named("", value)
     }
 
-    /// A value outside a document, under the name that refusals give it.
+    /// Creates a cursor for a standalone value, using `name` as its path in errors.
     pub(crate) fn named(name: &str, value: &'a Value) -> Self {
         Self { path: name.into(), item: None, value: Some(value) }
     }
@@ -72,7 +72,7 @@ impl<'a> Place<'a> {
         Refusal { path: self.path(), expected, found }
     }
 
-    /// Prefixes the path of a refusal with this place, for a document nested here.
+    /// Prefixes the path of an error from a nested document with this cursor's path.
     pub(crate) fn within(&self, refusal: Refusal) -> Refusal {
         Refusal { path: joined(&self.path(), &refusal.path), ..refusal }
     }
@@ -86,12 +86,13 @@ impl<'a> Place<'a> {
         self.value.is_some_and(test)
     }
 
-    /// The value if it is a text, or else an empty text.
+    /// Returns the value if it is a string, or an empty string otherwise.
     pub(crate) fn word(&self) -> &'a str {
         self.value.and_then(Value::as_str).unwrap_or_default()
     }
 
-    /// Reads a declared object. If it begins with variants, it may only have the fields of one of them.
+    /// Reads an object with the declared fields. If the declaration starts with variants, the object must match
+    /// exactly one of them.
     pub(in crate::scenario) fn object(&self, names: &[Name]) -> Result<Fields<'a>, Refusal> {
         let mut known = Vec::new();
         let add = |names: &[Name], known: &mut Vec<_>| names.iter().for_each(|name| name.add_to(known));
@@ -144,7 +145,7 @@ impl<'a> Place<'a> {
         Ok(items.iter().enumerate().map(place).collect())
     }
 
-    /// Reads a whole number from `least` to `most`.
+    /// Reads an integer from `least` to `most`, inclusive.
     pub(crate) fn whole(&self, least: i64, most: i64) -> Result<i64, Refusal> {
         self.number()
             .filter(|number| number.fract() == 0.0)
@@ -153,12 +154,12 @@ impl<'a> Place<'a> {
             .ok_or_else(|| self.refuse(words!("an integer from {least} to {most}", least, most)))
     }
 
-    /// Reads a whole number that is not negative.
+    /// Reads a non-negative integer from `least` to `most`, inclusive.
     pub(crate) fn count(&self, least: u32, most: u32) -> Result<u32, Refusal> {
         self.whole(least.into(), most.into()).map(|number| number as u32)
     }
 
-    /// Reads a length of time or a moment, given in ms or with a unit, exact to the µs.
+    /// Reads a duration or a point in time, given in ms or with a unit, and rounds it to the nearest µs.
     pub(crate) fn span(&self, least: Span, most: Span) -> Result<Span, Refusal> {
         if self.is(Value::is_string) && self.ms().is_none() {
             return Err(self.refuse(words!(
@@ -174,7 +175,7 @@ impl<'a> Place<'a> {
             })
     }
 
-    /// Reads a length of time, or a range as a list of its two ends.
+    /// Reads a single duration or a `[min, max]` range of durations.
     pub(crate) fn range(&self, least: Span, most: Span) -> Result<SpanRange, Refusal> {
         if self.is(Value::is_array) {
             return self.ends(least, most);
@@ -186,7 +187,7 @@ impl<'a> Place<'a> {
         Err(self.refuse(words!("a time or a [min, max] range between {least} and {most} ms", least, most)))
     }
 
-    /// Reads the two ends of a range of times.
+    /// Reads a `[min, max]` pair of durations.
     pub(in crate::scenario) fn ends(&self, least: Span, most: Span) -> Result<SpanRange, Refusal> {
         let items = self.items(2, 2)?;
         let least = items[0].span(least, most)?;
@@ -206,7 +207,7 @@ impl<'a> Place<'a> {
         self.value.and_then(Value::as_bool).ok_or_else(|| self.refuse(words!("true or false")))
     }
 
-    /// Reads a text of at most `most` characters.
+    /// Reads a string of at most `most` characters.
     pub(crate) fn text(&self, most: usize) -> Result<&'a str, Refusal> {
         self.value
             .and_then(Value::as_str)
@@ -214,7 +215,7 @@ impl<'a> Place<'a> {
             .ok_or_else(|| self.refuse(words!("a string of at most {most} characters", most)))
     }
 
-    /// Reads one of `names` and gives its index among them.
+    /// Reads one of `names` and returns its index.
     pub(crate) fn choice(&self, names: &[&str]) -> Result<usize, Refusal> {
         let name = self.value.and_then(Value::as_str);
         name.and_then(|name| names.iter().position(|known| *known == name)).ok_or_else(|| {
@@ -224,7 +225,7 @@ impl<'a> Place<'a> {
             let quoted =
                 |names: &[&str]| -> Vec<String> { names.iter().map(|name| format!("\"{name}\"")).collect() };
             if names.len() > NAMES_MAX {
-                // The names that begin like the wrong one.
+                // Suggest the names that share the longest prefix with the input.
                 let wrong = name.unwrap_or_default();
                 let alike = |name: &&str| name.chars().zip(wrong.chars()).take_while(|(a, b)| a == b).count();
                 let mut names = names.to_vec();
@@ -290,12 +291,12 @@ impl<'a> Place<'a> {
 }
 
 impl<'a> Fields<'a> {
-    /// The field, if it is present.
+    /// Returns a cursor for the named JSON field, or `None` if the object does not have it.
     pub(crate) fn get(&self, name: &str) -> Option<Place<'a>> {
         self.has(name).then(|| self.need(name))
     }
 
-    /// The field, present or not: reading a missing one refuses it.
+    /// Returns a cursor for a required field. If the field is missing, reading from the cursor fails.
     pub(crate) fn need(&self, name: &str) -> Place<'a> {
         Place { path: self.path_of(name).into(), item: None, value: self.map.get(name) }
     }
@@ -304,7 +305,7 @@ impl<'a> Fields<'a> {
         self.map.contains_key(name)
     }
 
-    /// Refuses the field if it is present.
+    /// Returns an error if the field is present.
     pub(crate) fn forbid(&self, name: &str, expected: Words) -> Result<(), Refusal> {
         self.get(name).map_or(Ok(()), |place| Err(place.refuse(expected)))
     }
@@ -314,7 +315,7 @@ impl<'a> Fields<'a> {
         self.map.keys().map(|name| (name.as_str(), self.need(name)))
     }
 
-    /// The only field present among `names`; two or none are refused.
+    /// Returns the one field in `names` that is present. Fails if there are none or several.
     pub(in crate::scenario) fn one_of<'n>(&self, names: &[&'n str]) -> Result<&'n str, Refusal> {
         let mut there = names.iter().filter(|name| self.map.contains_key(**name));
         match (there.next(), there.next()) {
@@ -352,13 +353,13 @@ fn joined(path: &str, name: &str) -> String {
     }
 }
 
-/// The names as a refusal lists them: `` `a`, `b` ``.
+/// Formats names for an error message, as in `` `a`, `b` ``.
 fn list(names: &[&str], comma: &str) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("`{name}`")).collect();
     quoted.join(comma)
 }
 
-/// A time in ms, as documents write it: `1216.4`.
+/// Formats a duration in milliseconds without a unit, as in `1216.4`.
 pub(in crate::scenario) fn ms_text(span: Span) -> String {
     span.as_ms().to_string()
 }
@@ -373,12 +374,12 @@ fn shown(value: &Value) -> Words {
     }
 }
 
-/// A text from a document, shortened and cleaned so that it can stand in a sentence.
+/// Truncates and sanitises input text so that an error message can quote it.
 pub(crate) fn clipped(text: &str) -> String {
     excerpt(&text.replace('`', ""))
 }
 
-/// The beginning of a text, in which controls and invisible characters are written as in JSON: `\u202e`.
+/// Truncates a text and escapes control and invisible characters as JSON does (`\u202e`).
 pub(crate) fn excerpt(text: &str) -> String {
     let mut out = String::new();
     for letter in text.chars().take(SHOWN_MAX) {

@@ -1,8 +1,8 @@
-//! The JSON Schema of scenario documents, for completion and checks in editors. It is put together from the forms
-//! of the fields, and published as `www/scenario.schema.json`; a test compares the two.
+//! The JSON Schema of scenario files, for completion and validation in editors. It is generated from the field
+//! declarations and published as `www/scenario.schema.json`. A test checks that the file is up to date.
 //!
-//! The schema accepts every document that [`crate::scenario::from_json`] accepts. It also accepts some that the reader
-//! refuses, as no schema can express that a node exists or that `until` comes after `from`.
+//! The schema accepts every document that [`crate::scenario::from_json`] accepts. It also accepts some invalid
+//! documents, because a schema cannot express that a node exists or that `until` comes after `from`.
 
 use super::document;
 use super::form::{Form, Json, Scenario};
@@ -11,13 +11,13 @@ use crate::model::NODES_MAX;
 use crate::scenario::beside::Second;
 use serde_json::{Value, json};
 
-/// A temporary key beside a `$ref`, for the definition that it refers to.
+/// A temporary JSON key that holds a definition next to its `$ref`, until the definition is moved to `$defs`.
 const DEFINITION: &str = "$definition";
 /// A temporary key for the part of a schema that depends on the protocol.
 const OWN: &str = "$own";
 const DEFS: &str = "#/$defs/";
 
-/// The schema as text, laid out as it is published.
+/// Returns the schema as formatted JSON, exactly as it is published.
 #[must_use]
 pub fn schema() -> String {
     let runs: Vec<_> = PROTOCOLS.iter().map(|entry| Scenario::plain(entry, NODES_MAX)).collect();
@@ -48,7 +48,7 @@ fn finish(schema: &mut Value, defs: &mut Value) {
     }
 }
 
-/// Only the parts of a schema that depend on the protocol, each at its place; `null` if there are none.
+/// Extracts the protocol-specific parts of a schema, preserving their nesting. Returns `null` if there are none.
 fn own_part(schema: &Value) -> Value {
     let mut part = schema[OWN].clone();
     let found = |inner: &Value| Some(own_part(inner)).filter(|part| !part.is_null());
@@ -65,7 +65,7 @@ fn own_part(schema: &Value) -> Value {
     part
 }
 
-/// Adds the keys of objects and the items of lists, at every depth.
+/// Recursively merges `more` into `schema`, combining objects and concatenating lists.
 fn merge(schema: &mut Value, more: Value) {
     match (schema, more) {
         (schema, more) if *schema == more => {}
@@ -77,13 +77,13 @@ fn merge(schema: &mut Value, more: Value) {
     }
 }
 
-/// A schema with more keywords.
+/// Returns `schema` with the keywords of `more` merged in.
 pub(in crate::scenario) fn with(mut schema: Value, more: Value) -> Value {
     merge(&mut schema, more);
     schema
 }
 
-/// The schemas of an object while its fields are added: one for each of its variants.
+/// Builds the schema of an object field by field, keeping one alternative for each variant.
 pub(in crate::scenario) struct Shapes(Vec<Value>);
 
 impl Shapes {
@@ -112,7 +112,8 @@ impl Shapes {
         self.branch(if is_required { with(field, json!({ "required": [name] })) } else { field });
     }
 
-    /// Combines each shape with each alternative of a schema.
+    /// Replaces the object's `oneOf` alternatives with every combination of an existing alternative and an
+    /// alternative of `schema`.
     pub(in crate::scenario) fn branch(&mut self, schema: Value) {
         let all = alternatives(schema);
         let shapes = self.0.iter().flat_map(|shape| all.iter().map(|one| with(shape.clone(), one.clone())));
@@ -128,12 +129,12 @@ fn alternatives(schema: Value) -> Vec<Value> {
     schema["oneOf"].as_array().cloned().unwrap_or_else(|| vec![schema])
 }
 
-/// Accepts a value that fits exactly one of the schemas.
+/// Returns a schema that accepts a value matching exactly one of `schemas`.
 pub(in crate::scenario) fn either(schemas: impl IntoIterator<Item = Value>) -> Value {
     json!({ "oneOf": schemas.into_iter().flat_map(alternatives).collect::<Value>() })
 }
 
-/// An object whose fields come from a table, each with its name, description and schema.
+/// Builds an object schema from the name, description and schema of each field.
 pub(in crate::scenario) fn object<'a>(
     fields: impl IntoIterator<Item = (&'a str, impl AsRef<str>, Value)>,
     are_required: bool,
@@ -145,32 +146,32 @@ pub(in crate::scenario) fn object<'a>(
     shapes.schema()
 }
 
-/// A reference to a definition.
+/// Returns a `$ref` to a named definition.
 pub(in crate::scenario) fn reference(name: &str) -> Value {
     json!({ "$ref": format!("{DEFS}{name}") })
 }
 
-/// Defines a schema under a name, and refers to it.
+/// Defines a named schema and returns a `$ref` to it.
 pub(in crate::scenario) fn defined(name: &str, schema: Value) -> Value {
     with(reference(name), json!({ DEFINITION: schema }))
 }
 
-/// A value of a JSON type, which this protocol restricts to `schema`.
+/// Returns a schema that accepts `json_type` in general, but only `schema` for the current protocol.
 pub(in crate::scenario) fn own(json_type: &str, schema: Value) -> Value {
     json!({ "type": json_type, OWN: schema })
 }
 
-/// A text, which this protocol restricts to these names.
+/// Returns a string schema that the current protocol restricts to these names.
 pub(in crate::scenario) fn own_names(known: &[&str]) -> Value {
     own("string", names(known))
 }
 
-/// Accepts one of the names; nothing if there are none.
+/// Returns a schema that accepts only these strings.
 pub(in crate::scenario) fn names(known: &[&str]) -> Value {
     if known.is_empty() { json!(false) } else { json!({ "enum": known }) }
 }
 
-/// A text that matches a regular expression.
+/// Returns a schema for strings that match a regular expression.
 pub(in crate::scenario) fn pattern(pattern: &str) -> Value {
     json!({ "type": "string", "pattern": pattern })
 }
@@ -179,7 +180,7 @@ pub(in crate::scenario) fn described(schema: Value, description: &str) -> Value 
     with(schema, json!({ "description": description.trim() }))
 }
 
-/// States a default, unless it is empty.
+/// Adds a default value to a schema, unless the default is empty.
 pub(in crate::scenario) fn with_default(schema: Value, default: &Json) -> Value {
     let is_empty = [json!(null), json!(""), json!([]), json!({})].contains(&default.value());
     if is_empty { schema } else { with(schema, json!({ "default": default.value() })) }

@@ -1,4 +1,4 @@
-//! The source of a script in documents.
+//! The JSON format of a script's source code.
 
 use super::form::*;
 use crate::model::Settings;
@@ -17,13 +17,13 @@ forms! {
     }
 }
 
-/// The plain scenario of the script in these fields.
+/// Reads the `script` field and returns the default scenario for that script.
 pub(super) fn read(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusal> {
     let place = fields.need(ID);
     let lines =
         place.value().map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice));
     let lines: Option<Vec<&str>> = lines.and_then(|lines| lines.iter().map(Value::as_str).collect());
-    // An editor and the interpreter must count the same lines.
+    // Normalise line endings, so that editors and the interpreter agree on line numbers.
     let source = lines.map(|lines| lines.join("\n").replace("\r\n", "\n").replace('\r', "\n"));
     let source = source.filter(|source| source.len() <= SOURCE_MAX).ok_or_else(|| {
         place.refuse(words!(

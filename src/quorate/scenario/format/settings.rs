@@ -1,9 +1,9 @@
-//! A protocol's settings and flaws in documents. Their names, ranges and defaults come from the protocol.
+//! The JSON format of a protocol's settings and flaws. Their names, ranges and defaults come from the protocol.
 
 use super::form::*;
 use crate::model::{LINKED_NODES, NodeId, SettingKind, SettingValue, Settings, link_bit};
 
-/// The number of pairs of nodes.
+/// The maximum number of links in a protocol setting that lists links, which is one per pair of nodes.
 const LINKS_MAX: usize = LINKED_NODES * (LINKED_NODES - 1) / 2;
 
 forms! {
@@ -138,13 +138,14 @@ forms! {
     }
 }
 
-/// Reads a choice.
+/// Reads one of a setting's options, quoted or not, and returns its index.
 fn choice(place: &Place<'_>, names: &[&str]) -> Result<usize, Refusal> {
     let is_bare = |name: &&str| bare(name).is_some_and(|bare| place.value() == Some(&bare));
     names.iter().position(is_bare).map_or_else(|| place.choice(names), Ok)
 }
 
-/// A choice as a system's own configuration may have it, without quotation marks: `1`, or `true` for `on`.
+/// Returns the unquoted JSON value for an option, as a real system's configuration would write it, such as `1`, or
+/// `true` for `on`.
 fn bare(name: &str) -> Option<serde_json::Value> {
     match name {
         "on" | "off" => Some((name == "on").into()),

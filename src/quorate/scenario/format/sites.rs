@@ -1,4 +1,4 @@
-//! Sites, latencies and the duties of nodes in documents.
+//! The JSON format of sites, latencies, learners, arbiters, priorities and the initial leader.
 
 use super::conditions::ByNode;
 use super::document::needed;
@@ -22,13 +22,13 @@ object! {
     }
 }
 
-/// A latency as it is read.
+/// One entry of the `latencies` list in a scenario file.
 struct Link {
     between: Vec<String>,
     delay: crate::model::SpanRange,
 }
 
-/// A priority whose default is the usual one.
+/// An election priority, wrapped so that `Default` returns the default priority instead of 0.
 #[derive(PartialEq)]
 struct Priority(u16);
 
@@ -148,14 +148,14 @@ forms! {
     }
 }
 
-/// One for each pair of sites, and one within each.
+/// The maximum number of latency entries: one for each pair of sites, and one within each site.
 const LATENCIES_MAX: usize = SITES_MAX * (SITES_MAX + 1) / 2;
 
 fn heeded(place: &Place<'_>, run: &Scenario, what: fn(Heeds) -> bool, why: Words) -> Result<(), Refusal> {
     if run.heeds(what) { Ok(()) } else { Err(place.refuse(why)) }
 }
 
-/// Reads the sites. Checking their names needs the tables of Unicode.
+/// Reads the sites. Validating their names requires the Unicode tables.
 pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<Site>, Refusal> {
     let given = place.value().and_then(Value::as_object).filter(|sites| sites.len() <= SITES_MAX);
     let expected = || words!("an object that maps at most {SITES_MAX} sites to their nodes", SITES_MAX);
@@ -185,7 +185,8 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<Site>, Refus
     Ok(sites)
 }
 
-/// What the name of a site should be instead; `None` if it can stand beside these nodes and sites.
+/// Validates a site's name against the existing nodes and sites. Returns a description of what is expected, or
+/// `None` if the name is valid.
 fn unfit_site(name: &str, nodes: &[String], sites: &[Site]) -> Option<Words> {
     let mut others = nodes.iter().chain(sites.iter().map(|site| &site.name));
     if name.is_empty() || name.chars().count() > NAME_MAX {
@@ -198,7 +199,7 @@ fn unfit_site(name: &str, nodes: &[String], sites: &[Site]) -> Option<Words> {
 }
 
 impl Scenario {
-    /// Whether a node votes, is no arbiter, and has a priority above 0.
+    /// Returns whether a node votes, is not an arbiter and has a priority above 0.
     pub(crate) fn can_lead(&self, node: NodeId) -> bool {
         let votes = self.weights.get(node.index()).is_some_and(|weight| *weight > 0);
         votes && !self.arbiters.contains(node) && self.priorities.get(node.index()) != Some(&0)

@@ -1,22 +1,22 @@
-//! Names the usual reasons why a text that was meant as JSON is none.
+//! Recognises common causes of JSON syntax errors, such as trailing commas and smart quotes.
 
 use crate::model::Text;
 
 const SMART_QUOTES: [char; 5] = ['“', '”', '„', '‘', '’'];
 
-/// Whether a text is meant as a document, however wrong, and not as a name in the gallery.
+/// Returns whether a text looks like a scenario document, even an invalid one, rather than a gallery name.
 pub(crate) fn is_document(text: &str) -> bool {
     text.contains(['{', ':'])
 }
 
-/// The position of an error in its text, in bytes.
+/// Returns the byte offset of a parse error.
 pub(crate) fn place_of(text: &str, error: &serde_json::Error) -> usize {
     let line: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
     let place = (line + error.column()).saturating_sub(1);
     (0..=place).rfind(|place| text.is_char_boundary(*place)).unwrap_or(0)
 }
 
-/// What a text is instead of JSON, worded to follow "not"; `None` if the cause is no usual one.
+/// Names the likely cause of a parse error, worded to follow "but got". Returns `None` if the cause is not recognised.
 pub(crate) fn slip(text: &str, error: &serde_json::Error) -> Option<Text> {
     if is_yaml(text) {
         return Some(text!("YAML"));
@@ -26,7 +26,7 @@ pub(crate) fn slip(text: &str, error: &serde_json::Error) -> Option<Text> {
     }
     let (before, rest) = text.split_at(place_of(text, error));
     let (last, message) = (before.trim_end().chars().next_back(), error.to_string());
-    // A smart quote that should end a string is only noticed further on.
+    // If a smart quote was meant to close a string, the parser only fails further on.
     let line = before.rsplit('\n').next().unwrap_or_default();
     let is_smart = line.rsplit('"').take(2).any(|part| part.matches('”').count() > part.matches('“').count());
     Some(match rest.chars().next()? {
@@ -57,7 +57,7 @@ pub(crate) fn slip(text: &str, error: &serde_json::Error) -> Option<Text> {
     })
 }
 
-/// Whether the first line that is no comment is `---` or `name: …`.
+/// Returns whether the first non-comment line is `---` or `name: …`.
 fn is_yaml(text: &str) -> bool {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'));
     first.is_some_and(|line| {

@@ -1,4 +1,4 @@
-//! The starting state of nodes in documents. Its invariants are checked once the whole document has been read.
+//! The JSON format of the nodes' starting state. Its invariants are checked after the whole document has been read.
 
 use super::conditions::ByNode;
 use super::form::*;

@@ -1,4 +1,4 @@
-//! The names of clients, values and roles in documents.
+//! The JSON format of custom names for clients, values and roles.
 
 use super::document::needed;
 use super::form::*;
@@ -6,7 +6,7 @@ use crate::model::{ClientId, Lang, Names, NodeId, Value};
 use crate::scenario::vocabulary::Terms;
 use crate::scenario::{INTERVENTIONS_MAX, NAME_MAX, TITLE_MAX};
 
-/// The most names in a client's `values`, and the most phrases in `words.keep`.
+/// The maximum number of names in a client's `values`, and of phrases in `words.keep`.
 pub(super) const LISTED_MAX: usize = 20;
 
 object! {
@@ -62,13 +62,13 @@ pub(in crate::scenario) fn is_value_name(name: &str) -> bool {
         && Names::ids(name).next().is_none()
 }
 
-/// What the name of a value must be.
+/// Describes a valid value name, for error messages.
 pub(super) fn value_name() -> Words {
     words!("a value of 1 to {NAME_MAX} letters, digits, spaces and “-_.:=”, without a node ID", NAME_MAX)
 }
 
-/// The names that the manual requests of a document introduce for values. They are collected before any field is read,
-/// because other fields can refer to them.
+/// Returns the value names that a document's manual requests introduce. They are collected before any field is
+/// read, because other fields can refer to them.
 pub(super) fn manual_values(document: &serde_json::Value) -> Vec<String> {
     fn items(list: &serde_json::Value) -> &[serde_json::Value] {
         list.as_array().map_or(&[], |items| &items[..items.len().min(INTERVENTIONS_MAX)])
@@ -92,7 +92,7 @@ pub(super) fn manual_values(document: &serde_json::Value) -> Vec<String> {
     names
 }
 
-/// Refuses a name that could stand for two clients or two values.
+/// Checks that the names of clients and values are valid and unambiguous.
 pub(super) fn check(run: &Scenario) -> Result<(), Refusal> {
     let refuse = |path: String, name: &str, expected| Err(Place::named(&path, &name.into()).refuse(expected));
     let clients = || (0..=run.clients.len() as u16).map(ClientId);

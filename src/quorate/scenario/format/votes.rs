@@ -1,4 +1,4 @@
-//! Weights and thresholds in documents, and their changes during a run.
+//! The JSON format of weights and thresholds, and of changes to them during a run.
 
 use super::form::*;
 use crate::model::{COPIES, NODES_MAX, SettingValue};
@@ -7,7 +7,7 @@ use crate::quorum::{Rule, WEIGHT_MAX};
 use crate::scenario::NODES_MIN;
 use crate::sim::{Change, Way};
 
-/// The weights of a cluster of any size.
+/// The JSON format of the node weights for a cluster of any size.
 pub(in crate::scenario) const WEIGHTS: List<Whole<u8>> = List(Whole(0, WEIGHT_MAX), NODES_MIN, NODES_MAX);
 const SIZE: Whole<u32> = Whole(NODES_MIN as u32, NODES_MAX as u32);
 const THRESHOLD: Whole<u32> = Whole(1, THRESHOLD_MAX);
@@ -74,7 +74,7 @@ forms! {
     }
 }
 
-/// Whether each key has a single copy. A threshold that the document does not give is then 1.
+/// Returns whether each key has a single replica. Omitted thresholds then default to 1.
 pub(super) fn has_one_copy(run: &crate::scenario::Scenario) -> bool {
     run.settings.get(COPIES) == Some(SettingValue::Number(1))
 }

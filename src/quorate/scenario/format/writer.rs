@@ -1,4 +1,4 @@
-//! JSON with its fields in a chosen, readable order: compact for links, laid out for files.
+//! Writes JSON with its fields in insertion order, either compactly for links or indented for files.
 
 use crate::model::{NodeId, Span, SpanRange};
 use serde_json::Value;
@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 /// A JSON value to write.
 #[derive(Clone, Debug)]
 pub(in crate::scenario) enum Json {
-    /// A number, string, flag or null.
+    /// A number, string, boolean or null.
     Leaf(Value),
     /// A list.
     List(Vec<Json>),
@@ -20,9 +20,9 @@ pub(in crate::scenario) enum Json {
 #[derive(Clone, Debug, Default)]
 pub(in crate::scenario) struct Object(Vec<(Cow<'static, str>, Json)>);
 
-/// The greatest width of a line in a file, in characters.
+/// The maximum line width of indented output, in characters.
 const WIDTH: usize = 100;
-/// The deepest indentation. What is nested further stays on one line.
+/// The maximum indentation in spaces. More deeply nested values stay on one line.
 const INDENT_MAX: usize = 24;
 
 impl Object {
@@ -44,17 +44,17 @@ impl Object {
 }
 
 impl Json {
-    /// A list.
+    /// Creates a JSON array.
     pub(in crate::scenario) fn list<T: Into<Self>>(items: impl IntoIterator<Item = T>) -> Self {
         Self::List(items.into_iter().map(Into::into).collect())
     }
 
-    /// A length of time, in ms.
+    /// Converts a duration to a number of milliseconds.
     pub(in crate::scenario) fn ms(span: Span) -> Self {
         if span.0.is_multiple_of(1_000) { (span.0 / 1_000).into() } else { Self::decimal(span.as_ms()) }
     }
 
-    /// A range of times as a list of its two ends, or one time if they are equal.
+    /// Converts a range of durations to `[min, max]`, or to a single number if both are equal.
     pub(in crate::scenario) fn range(range: SpanRange) -> Self {
         if range.least == range.most {
             Self::ms(range.least)
@@ -63,26 +63,26 @@ impl Json {
         }
     }
 
-    /// A number with up to six decimals, or as an integer if it is whole.
+    /// Converts a number, rounded to six decimals. A whole number is written as an integer.
     pub(in crate::scenario) fn decimal(number: f64) -> Self {
         let rounded = (number * 1e6).round() / 1e6;
         if rounded.fract() == 0.0 { Self::Leaf((rounded as i64).into()) } else { Self::Leaf(rounded.into()) }
     }
 
-    /// The value as a reader gets it.
+    /// Converts to a `serde_json` value.
     pub(in crate::scenario) fn value(&self) -> Value {
         // Parsing cannot fail: the text has just been written.
         serde_json::from_str(&self.compact()).unwrap_or_default()
     }
 
-    /// The value on one line, without spaces.
+    /// Formats the value on one line, without spaces.
     pub(in crate::scenario) fn compact(&self) -> String {
         let mut out = String::new();
         self.inline(&mut out, ",", ":");
         out
     }
 
-    /// The value laid out over several lines, ending with a line break.
+    /// Formats the value with indentation and a trailing newline.
     pub(in crate::scenario) fn pretty(&self) -> String {
         let mut out = String::new();
         self.lay_out(&mut out, 0, 0);
@@ -92,7 +92,7 @@ impl Json {
 
     fn inline(&self, out: &mut String, comma: &str, colon: &str) {
         match self {
-            // Lists of delays are long.
+            // Avoid an allocation per number, because lists of delays can be long.
             Self::Leaf(Value::Number(number)) => _ = write!(out, "{number}"),
             Self::Leaf(value) => out.push_str(&value.to_string()),
             Self::List(items) => {
@@ -116,13 +116,14 @@ impl Json {
         }
     }
 
-    /// Writes the value laid out. `taken` is how many columns of the current line are in use.
+    /// Writes the value with indentation. `taken` is the number of columns already used on the current line.
     fn lay_out(&self, out: &mut String, indent: usize, taken: usize) {
         let mut line = String::new();
         self.inline(&mut line, ", ", ": ");
         let deeper = indent + 2;
         match self {
-            // Each level writes its content once more, and a solution that is not checked may be nested very deeply.
+            // Limit the depth, because each level formats its content again and an unchecked solution may be deeply
+            // nested.
             _ if deeper > INDENT_MAX => out.push_str(&line),
             Self::List(items) if indent == 0 || taken + line.chars().count() > WIDTH => {
                 out.push('[');

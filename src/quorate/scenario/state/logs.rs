@@ -1,4 +1,4 @@
-//! The invariants of logs that leaders fill in order, which is so in every protocol except Multi-Paxos.
+//! The invariants of logs that are appended in order, as in every protocol except Multi-Paxos.
 
 use super::{Cell, Checked, HOLE, State, violation};
 use crate::catalogue::StateKind;
@@ -44,7 +44,8 @@ fn check_order(node: NodeId, log: &[Term]) -> Checked {
     Err(found)
 }
 
-/// All entries of a term come from the log of its leader, so no term begins in two logs after they have diverged.
+/// Checks the Log Matching property for two nodes. All entries of a term come from its leader's log, so no term can
+/// appear in both logs after the point where they diverge.
 fn check_matching(state: &State<'_>, other: NodeId, node: NodeId) -> Checked {
     let (one, two) = (state.log(other), state.log(node));
     let fork = one.iter().zip(two).take_while(|(one, two)| one == two).count();

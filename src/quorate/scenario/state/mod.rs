@@ -1,8 +1,9 @@
-//! The starting state of a cluster: its defaults, its invariants, and what follows from it.
+//! The starting state of a cluster: its defaults, its invariants, and an analysis of who can win an election and
+//! which values are safe.
 //!
-//! Documents are refused if their state violates an invariant. Only the playground opens such a scenario, to show the
-//! violation, and it does not play it. The invariants are necessary conditions, so a state that satisfies them may still be
-//! unreachable.
+//! A scenario file is rejected if its state violates an invariant. Only the playground opens such a scenario, to
+//! show the violation without running it. The invariants are necessary conditions, so a state that satisfies them
+//! may still be unreachable.
 //!
 //! `Scenario::logs` and `Scenario::state` hold only what the user wrote. To find a candidate's voters, this module lets
 //! real Raft nodes handle its request. `tests/scenario/states` compares the answers and the invariants with runs.
@@ -22,45 +23,45 @@ use crate::catalogue::StateKind;
 
 use crate::model::{Index, InitialNode, NodeId, NodeSet, Phase, Rule, Term, Text, Value, listed_with_and};
 
-/// The phase that elects or prepares, and the one that commits or accepts.
+/// The index of the election (Raft) or prepare (Paxos) phase. The commit or accept phase follows it.
 const ELECT: Phase = 0;
 const COMMIT: Phase = 1;
 /// In a log, this term stands for a missing entry.
 pub const HOLE: Term = Term(0);
-/// What a comparison of protocols says about a starting state.
+/// The note that a protocol comparison shows if the scenario has a starting state.
 pub const PARTLY_SUPPORTED: Text =
     text!("Each protocol gets only the parts of the starting state that it supports, which may be none.");
-/// The first of the values that a state gives by name.
+/// The first internal value that is allocated to accepted values with custom names.
 const FIRST_NAMED: &str = "givenaa";
 
 /// The starting state of a node as it was written, without defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeState {
-    /// Its Raft term.
+    /// The node's current Raft term.
     pub term: Option<u32>,
-    /// Its vote in that term.
+    /// The candidate that the node voted for in its current term.
     pub voted_for: Option<NodeId>,
-    /// Whether it leads that term.
+    /// Whether the node is the leader of its current term.
     pub leader: bool,
-    /// Its commit index.
+    /// The node's commit index.
     pub commit: u32,
-    /// The Paxos ballot that it has promised.
+    /// The highest Paxos ballot that the node has promised.
     pub promised: Option<u32>,
-    /// The ballot and the value that it has accepted.
+    /// The Paxos ballot and value that the node has accepted.
     pub accepted: Option<(u32, String)>,
 }
 
-/// A part of a node's state.
+/// One field of a node's starting state, shown as a cell in the state editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
-    /// A log entry, counted from 0.
+    /// The log entry at this zero-based position.
     Entry(usize),
-    /// The term or the promise.
+    /// The Raft term or the promised Paxos ballot.
     Term,
-    /// The vote.
+    /// The candidate that the node voted for.
     Vote,
-    /// The leadership.
+    /// The flag that marks the node as leader.
     Leader,
     /// The commit index.
     Commit,
@@ -74,13 +75,13 @@ pub enum Cell {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Violation {
-    /// The invariant.
+    /// The statement of the violated invariant, as shown to the user.
     pub invariant: Text,
-    /// How this state violates it.
+    /// How the state violates the invariant.
     pub detail: Words,
-    /// The offending cells.
+    /// The fields of the nodes' starting states that cause the violation.
     pub cells: Vec<(NodeId, Cell)>,
-    /// The reason for refusing a document with this state.
+    /// The error to report for a scenario file with this state.
     pub(super) refusal: Refusal,
 }
 
@@ -98,33 +99,33 @@ fn violation(invariant: Text, detail: Words, cells: Vec<(NodeId, Cell)>) -> Box<
     Box::new(Violation { invariant, detail, cells, refusal })
 }
 
-/// What follows from a state that satisfies the invariants.
+/// The conclusions about a valid starting state, such as who can win an election.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Answers {
-    /// Who can win, or what is chosen.
+    /// A one-line summary of who can win an election, or which value is chosen.
     pub headline: Words,
-    /// The election of each server that may be a candidate.
+    /// The result of a hypothetical election for each possible candidate.
     pub elections: Vec<Election>,
-    /// Further sentences.
+    /// Sentences that explain the headline in more detail.
     pub details: Vec<Words>,
-    /// The cells that are safe or chosen.
+    /// The state editor's cells that hold a chosen value, or a log entry that no future leader can overwrite.
     pub settled: Vec<(NodeId, Cell)>,
     /// The entries that are on a quorum, but can be overwritten.
     pub at_risk: Vec<(NodeId, Cell)>,
 }
 
-/// An election in a term that no server has reached.
+/// The result of a hypothetical election in a new term.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Election {
     /// The candidate.
     pub candidate: NodeId,
-    /// The servers that would vote for it, including itself.
+    /// The servers that would vote for the candidate, including itself.
     pub voters: NodeSet,
-    /// Their votes, and the number that it needs.
+    /// The votes that the candidate would receive, and the votes that it needs.
     pub tally: (u32, u32),
-    /// Whether they are a quorum.
+    /// Whether the voters form a quorum.
     pub is_won: bool,
 }
 
@@ -134,12 +135,12 @@ pub struct State<'a> {
     rule: Rule,
     /// The log of each node.
     pub logs: Vec<Vec<Term>>,
-    /// The rest of each node's state.
+    /// Each node's starting state apart from its log, such as its term and vote.
     pub nodes: Vec<InitialNode>,
 }
 
 impl<'a> State<'a> {
-    /// The state of a scenario's first protocol.
+    /// Builds the starting state for a scenario's first protocol.
     #[must_use]
     pub fn of(scenario: &'a Scenario) -> Self {
         let mut logs = if scenario.entry.takes_logs { scenario.logs.clone() } else { Vec::new() };
@@ -171,7 +172,7 @@ impl<'a> State<'a> {
         state
     }
 
-    /// Checks the invariants.
+    /// Checks that the starting state satisfies the log invariants and those of the protocol.
     fn check(&self) -> Checked {
         logs::check(self)?;
         match self.scenario.entry.state.filter(|_| self.scenario.has_node_states()) {
@@ -181,10 +182,10 @@ impl<'a> State<'a> {
         }
     }
 
-    /// What follows from the state.
+    /// Determines who can win an election, and which entries or values are safe.
     ///
     /// # Errors
-    /// If it violates an invariant.
+    /// Fails if the state violates an invariant.
     pub fn answers(&self) -> Result<Answers, Box<Violation>> {
         self.scenario.check_state()?;
         let mut answers = match self.scenario.entry.state {
@@ -211,7 +212,6 @@ impl<'a> State<'a> {
         &self.logs[node.index()]
     }
 
-    /// The nodes that pass a test.
     fn select(&self, test: impl Fn(NodeId) -> bool) -> NodeSet {
         self.scenario.nodes().filter(|node| test(*node)).collect()
     }
@@ -231,11 +231,12 @@ fn cells(nodes: NodeSet, cell: Cell) -> Vec<(NodeId, Cell)> {
     nodes.iter().map(|node| (node, cell)).collect()
 }
 
-/// The logs and states that the simulator gets.
+/// The initial logs and node states that are passed to the simulator.
 pub(super) type Initial = (Vec<Vec<Term>>, Vec<InitialNode>);
 
-/// Nodes rely on their logs being in order, so they get no logs otherwise. The other invariants may fail merely because a
-/// weight is being varied, and such a run still starts from the state.
+/// Returns the starting state for the simulator. It is empty if the logs are invalid, because nodes rely on valid
+/// logs. Other invariants are not checked, because varying a weight can violate them and such runs must still use
+/// the state.
 pub(super) fn for_run(scenario: &Scenario) -> Initial {
     let state = State::of(scenario);
     if logs::check(&state).is_err() {
@@ -245,7 +246,7 @@ pub(super) fn for_run(scenario: &Scenario) -> Initial {
 }
 
 impl NodeState {
-    /// The fields that protocols of these kinds have.
+    /// Returns a copy with only the fields that these kinds of protocol support.
     pub(super) fn within(&self, kinds: &[Option<StateKind>]) -> Self {
         let mut own = Self::default();
         for kind in kinds.iter().flatten() {
@@ -260,7 +261,7 @@ impl NodeState {
 }
 
 impl Scenario {
-    /// The state that was written for a node, as far as the first protocol has its fields.
+    /// Returns a node's explicit starting state, limited to the fields that the first protocol supports.
     #[doc(hidden)]
     #[must_use]
     pub fn state_of(&self, node: NodeId) -> NodeState {
@@ -271,7 +272,7 @@ impl Scenario {
         self.nodes().any(|node| self.state_of(node) != NodeState::default())
     }
 
-    /// Whether any node starts with a log or another state.
+    /// Returns whether any node has an initial log or other starting state.
     #[doc(hidden)]
     #[must_use]
     pub fn has_state(&self) -> bool {
@@ -287,7 +288,8 @@ impl Scenario {
         self.nodes().filter(|node| self.entry.takes_logs || is_acceptor(*node)).collect()
     }
 
-    /// Checks the state against the invariants of both protocols.
+    /// Checks the starting state against the invariants of the main protocol and of any protocol that it is
+    /// compared with.
     pub(super) fn check_state(&self) -> Checked {
         if !self.has_state() {
             return Ok(());
@@ -303,7 +305,7 @@ impl Scenario {
         READERS.get().is_none_or(|late| (late.is_runnable)(self))
     }
 
-    /// Drops the states of nodes that are gone, the votes for them, and the fields that neither protocol has.
+    /// Removes the states of deleted nodes, the votes for them, and the fields that neither protocol supports.
     pub(super) fn fit_state(&mut self) {
         let (count, kinds) = (self.weights.len(), self.state_kinds());
         for node in &mut self.state {
@@ -317,7 +319,7 @@ impl Scenario {
         [self.entry.state, self.beside.as_ref().and_then(|beside| beside.entry.state)]
     }
 
-    /// The accepted values that are not written in a value's own letters, with their names.
+    /// Returns the accepted values that have custom names, together with those names.
     pub(super) fn given_values(&self) -> Vec<(Value, &str)> {
         let (first, mut named) = (Value::parse(FIRST_NAMED).unwrap_or_default(), Vec::new());
         for (_, name) in self.state.iter().filter_map(|node| node.accepted.as_ref()) {

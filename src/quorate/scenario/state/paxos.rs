@@ -12,12 +12,12 @@ fn proposals<'a>(state: &'a State<'_>) -> impl Iterator<Item = (NodeId, Term, Va
         .filter_map(|node| state.node(node).accepted.map(|(ballot, value)| (node, ballot, value)))
 }
 
-/// The acceptors whose accepted ballot passes a test. It is 0 if they have accepted nothing.
+/// Returns the acceptors whose accepted ballot satisfies `test`. The ballot is 0 if an acceptor has accepted nothing.
 fn accepting(state: &State<'_>, test: impl Fn(Term) -> bool) -> NodeSet {
     state.select(|node| test(state.node(node).accepted.unwrap_or_default().0)).and(state.rule.voters())
 }
 
-/// The value that an acceptor has accepted, as it was written.
+/// Returns the name that the scenario gives to an acceptor's accepted value.
 fn name(state: &State<'_>, node: NodeId) -> String {
     state.scenario.state_of(node).accepted.unwrap_or_default().1
 }
@@ -70,7 +70,7 @@ fn proposal_cells(nodes: NodeSet) -> Vec<(NodeId, Cell)> {
     [cells(nodes, Cell::Ballot), cells(nodes, Cell::Value)].concat()
 }
 
-/// No other value has the same ballot, or is chosen as well.
+/// Checks that no other value was accepted in the same ballot, and that two different values are not both chosen.
 fn check_rivals(state: &State<'_>, node: NodeId, ballot: Term, value: Value) -> Checked {
     for (other, theirs, _) in proposals(state).filter(|(.., rival)| *rival != value) {
         let holders = [ballot, theirs].map(|ballot| accepting(state, |own| own == ballot));
@@ -97,8 +97,9 @@ fn check_rivals(state: &State<'_>, node: NodeId, ballot: Term, value: Value) -> 
     Ok(())
 }
 
-/// Follows a value through the ballots up to `last`, including those that no acceptor holds any more. A ballot can propose
-/// it only if a quorum reports nothing above the previous ballot that can have done so.
+/// Checks invariant P2c for `value` in every ballot up to `last`, including ballots that no acceptor still holds. A
+/// ballot can propose the value only if some quorum accepted nothing after the previous ballot that could have
+/// proposed it.
 fn check_adoption(state: &State<'_>, last: Term, value: Value) -> Checked {
     let mut previous = HOLE;
     for ballot in (1..=last.0).map(Term) {
@@ -128,7 +129,7 @@ fn check_adoption(state: &State<'_>, last: Term, value: Value) -> Checked {
 
 pub(super) fn answers(state: &State<'_>) -> Answers {
     let mut answers = chosen(state);
-    // A proposer adopts a proposal if its quorum has an acceptor of it, and none of a higher ballot.
+    // A proposer adopts a proposal if an acceptor in its quorum has accepted it, and none has accepted a higher ballot.
     let mut described = Vec::new();
     for (node, ballot, value) in proposals(state) {
         let Some(quorum) = prepare_quorum(state, ballot, NodeSet::only(node)) else { continue };
@@ -151,7 +152,8 @@ pub(super) fn answers(state: &State<'_>) -> Answers {
     answers
 }
 
-/// A small quorum that includes some acceptors and has accepted nothing above a ballot.
+/// Extends `quorum` to a small phase 1 quorum by adding acceptors that have accepted nothing above `ballot`.
+/// Returns `None` if there are too few of them.
 fn prepare_quorum(state: &State<'_>, ballot: Term, mut quorum: NodeSet) -> Option<NodeSet> {
     let mut others = accepting(state, |own| own <= ballot).iter();
     while !state.rule.is_quorum(ELECT, quorum) {
@@ -195,7 +197,7 @@ fn chosen(state: &State<'_>) -> Answers {
     answer(words!("No value is chosen."), detail, NodeSet::EMPTY)
 }
 
-/// The answers for Multi-Paxos, where each slot is an instance of Paxos.
+/// Determines which slots of a Multi-Paxos state are chosen. Each slot is an instance of Paxos.
 pub(super) fn slot_answers(state: &State<'_>) -> Answers {
     let (mut slots, mut settled) = (Vec::new(), Vec::new());
     for position in 0..state.logs.iter().map(Vec::len).max().unwrap_or(0) {

@@ -1,4 +1,4 @@
-//! The one-line form of a state: `5 6 7 / 5 8 / 5 8` for logs, and `X@1 / Y@2 / -` for acceptors.
+//! The shorthand notation for a starting state: `5 6 7 / 5 8 / 5 8` for logs, and `X@1 / Y@2 / -` for acceptors.
 
 use super::HOLE;
 use crate::model::{Lang, NODES_MAX, NodeId, Term};
@@ -10,20 +10,20 @@ const ROW_ENDS: [char; 5] = ['/', ';', '\n', '／', '；'];
 const SEPARATORS: &str = ",|[](){}<>，、（）\u{feff}\u{200b}";
 const EMPTY: [&str; 7] = ["-", "_", ".", "–", "—", "∅", "null"];
 
-/// The rows of a typed state.
+/// A starting state parsed from the shorthand notation, with one row per node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Typed {
     /// A log for each node.
     Logs(Vec<Vec<Term>>),
-    /// A proposal for each acceptor.
+    /// The ballot and value that each acceptor has accepted, or `None` if it has accepted nothing.
     Proposals(Vec<Option<(u32, String)>>),
 }
 
 impl Typed {
-    /// Reads the form that a scenario's protocol uses.
+    /// Parses logs or proposals, depending on the scenario's protocol.
     ///
     /// # Errors
-    /// A sentence that names the row and what is wrong with it.
+    /// Returns a message that names the invalid row and the problem.
     pub fn parse(text: &str, scenario: &Scenario) -> Result<Self, Words> {
         let text = text.trim_start_matches('\u{feff}').replace("],", "/");
         let lines = text.split(['\n', '\r']).map(|line| line.trim().trim_end_matches(ROW_ENDS));
@@ -39,7 +39,7 @@ impl Typed {
         })
     }
 
-    /// The text for a scenario's logs or proposals; empty if it has none.
+    /// Formats a scenario's logs or proposals. Returns an empty string if it has none.
     #[must_use]
     pub fn write(scenario: &Scenario) -> String {
         let rows = Self::rows(scenario);
@@ -49,7 +49,7 @@ impl Typed {
         Vec::from_iter(rows.iter().map(|row| row.as_deref().unwrap_or(EMPTY[0]))).join(" / ")
     }
 
-    /// The text of each row, unless it is empty.
+    /// Formats each node's row, with `None` for an empty row.
     pub(crate) fn rows(scenario: &Scenario) -> Vec<Option<String>> {
         let entry = |term: &Term| if *term == HOLE { EMPTY[0].to_owned() } else { term.to_string() };
         let row = |node: NodeId| match (scenario.state_of(node).accepted, scenario.logs.get(node.index())) {
@@ -74,7 +74,8 @@ fn each_row<T>(
     (1..).zip(rows).map(one).collect()
 }
 
-/// Removes a label such as `S2:` or `(b)`. Rows go to the nodes in order, so it must not name another node.
+/// Removes a row label such as `S2:` or `(b)`. Rows are assigned to nodes in order, so a label that names another
+/// node is an error.
 fn unlabelled<'a>(text: &'a str, row: usize, scenario: &Scenario) -> Result<&'a str, Words> {
     let names = scenario.names(Lang::En);
     let row_of = |label: &str| {
@@ -105,10 +106,10 @@ fn items(text: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Reads a number within limits.
+/// Parses an integer from `least` to `most`.
 ///
 /// # Errors
-/// A sentence that states the limits.
+/// Returns a message that states the valid range.
 pub fn parse_number(text: &str, least: u32, most: u32) -> Result<u32, Words> {
     // Chinese and Japanese input methods can produce full-width digits.
     let narrow = |letter| {
@@ -123,7 +124,7 @@ pub fn parse_number(text: &str, least: u32, most: u32) -> Result<u32, Words> {
     })
 }
 
-/// Reads the term of a log entry, or a hole.
+/// Parses the term of a log entry, or the marker for an empty slot.
 ///
 /// # Errors
 /// See [`parse_number`].
@@ -135,10 +136,10 @@ pub fn parse_entry(text: &str) -> Result<Term, Words> {
     }
 }
 
-/// Reads the name of a value.
+/// Parses the name of a value.
 ///
 /// # Errors
-/// A sentence that says what a name may contain.
+/// If the name is invalid, returns a message that says what a name may contain.
 pub fn parse_value(text: &str) -> Result<String, Words> {
     is_value_name(text).then(|| text.to_owned()).ok_or_else(|| {
         words!(

@@ -1,7 +1,8 @@
-//! Anchors place a story step at a time, at a message or at a change of weights, which no claim can count.
+//! Anchors attach a story step to a time, a message or a weight change, none of which a claim can express.
 //!
-//! [`Cue`](super::Cue) and [`What`] are released and cannot be extended. An anchor is therefore stored as a claim about
-//! a fault whose number no document can have. Only this file knows that encoding.
+//! [`StoryTrigger`](super::StoryTrigger) and [`EventPattern`] are released types that cannot be extended. An anchor
+//! is therefore stored as a claim about a reserved fault number that no scenario file can use. Only this file knows
+//! that encoding.
 
 use super::told::Told;
 use super::{Beat, Task};
@@ -25,7 +26,7 @@ pub(in crate::scenario) enum Anchor {
     Change(u8),
 }
 
-// The highest byte of the fault number.
+// These tags are stored in the highest byte of the fault number.
 const AT: u8 = 1;
 const MESSAGE: u8 = 2;
 const CHANGE: u8 = 3;
@@ -44,7 +45,8 @@ impl From<Anchor> for Claim {
 }
 
 impl Claim {
-    /// The anchor that this claim stores, if any.
+    /// Decodes the story anchor (a time, message or weight change) that this claim encodes. Returns `None` for an
+    /// ordinary claim.
     pub(in crate::scenario) fn anchor(&self) -> Option<Anchor> {
         let What::Fault { which: Faults::Nth(number), .. } = self.what else { return None };
         let node = |byte| (byte != ANY_NODE).then_some(NodeId(byte));
@@ -60,12 +62,13 @@ impl Claim {
 }
 
 impl Beat {
-    /// Whether the step is placed by an anchor, and may therefore fall between two events.
+    /// Returns whether the story step is tied to a time, message or weight change, and may therefore fall between
+    /// two events.
     pub(crate) fn is_anchored(&self) -> bool {
         self.cue.is_some_and(|cue| cue.when.anchor().is_some())
     }
 
-    /// The message in a frame at which the step is placed.
+    /// Returns the in-flight message in `frame` that this step is anchored to.
     pub(crate) fn message(&self, frame: &Frame) -> Option<MessageName> {
         let anchor = self.cue.filter(|cue| !cue.before)?.when.anchor()?;
         Some(frame.flights.iter().find(|flight| anchor.matches(flight.name(), flight.sent))?.name())
@@ -73,15 +76,15 @@ impl Beat {
 }
 
 impl Scenario {
-    /// Places a story step as a note, regardless of where the other steps fall in this run. Returns its time, and the
-    /// record in which its message is sent. For a message, the time is that of its arrival.
+    /// Positions a story step as a standalone note, regardless of where the other steps fall in this run. Returns
+    /// its time and, for a message anchor, the index of the send record. The time of a message is its arrival time.
     pub(crate) fn place_of_note(&self, step: usize, run: &dyn Cluster) -> Option<(Time, Option<usize>)> {
         let (beat, earlier, trace) = (&self.story[step], &self.story[..step], run.trace());
         let anchor = beat.cue.filter(|_| matches!(beat.task, Task::Listen))?.when.anchor()?;
         if let Anchor::At(at) = anchor {
             return (at <= run.computed()).then_some((at, None));
         }
-        // As in a story, a message comes after the last fixed time, and a repeated cue means the next message.
+        // As in a story, the message must follow the last time anchor, and a repeated trigger selects the next message.
         let (mut since, mut repeats) = (self.start, 0);
         for other in earlier {
             match other.cue.and_then(|cue| cue.when.anchor()) {
@@ -102,7 +105,7 @@ impl Scenario {
 }
 
 impl Anchor {
-    /// Whether its nodes exist in a cluster of this size.
+    /// Returns whether the anchor's nodes exist in a cluster of this size.
     pub(in crate::scenario) fn fits(self, nodes: usize) -> bool {
         let Self::Message { from, to, .. } = self else { return true };
         from.max(to).is_none_or(|node| node.index() < nodes)
@@ -115,8 +118,8 @@ impl Anchor {
             && sent >= after
     }
 
-    /// Finds the anchor in a run, or the point just `before` it, no earlier than the `last` step. `is_repeated` says
-    /// that the last step has the same cue.
+    /// Finds the anchor in a run, or the point just `before` it, no earlier than the previous step at `last`.
+    /// `is_repeated` is true if the previous step has the same trigger.
     pub(in crate::scenario) fn find(
         self,
         before: bool,
@@ -166,7 +169,7 @@ impl Anchor {
         (last.event <= found.event && (last.at..=run.computed()).contains(&found.at)).then_some(found)
     }
 
-    /// Describes the anchor in a clause.
+    /// Describes the time, message or weight change that a story step waits for, as in "the run reaches 900 ms".
     pub(in crate::scenario) fn text(self, spec: &Spec) -> Words {
         match self {
             Self::At(at) => words!("the run reaches {at} ms", at = ms_text(Span(at.0))),
@@ -205,8 +208,8 @@ fn at_record(place: usize, run: &dyn Cluster) -> Told {
     Told { at: run.trace().records()[place].at(), event: run.trace().event_of(place) }
 }
 
-/// The middle of the flight of the message sent at `place`, or the `last` step if that is later. `None` if the flight
-/// is over by then.
+/// Returns the midpoint of the flight of the message sent at record `place`, or `last` if that is later. Returns
+/// `None` if the message is no longer in flight at `last`.
 fn in_flight(place: usize, last: Told, run: &dyn Cluster) -> Option<Told> {
     let trace = run.trace();
     let record = &trace.records()[place];
@@ -244,7 +247,8 @@ variants! {
     }
 }
 
-/// Reads a cue that is not a claim. `refusal` says why it is not.
+/// Parses a story step's trigger as a time, message or weight change, after parsing it as a claim has failed with
+/// `error`.
 pub(in crate::scenario) fn read(
     place: &Place<'_>,
     run: &Scenario,

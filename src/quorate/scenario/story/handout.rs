@@ -1,26 +1,27 @@
-//! Handouts: the copy of a lesson that students get. It has no solutions, and each student puts their name on it.
+//! Handouts are the copies of a lesson that students receive. They contain no solutions, and each student signs a
+//! copy by entering their name.
 
 use super::{Solution, Task};
 use crate::model::{Lang, NodeId, NodeSet};
 use crate::scenario::format::form::*;
 use crate::scenario::{STUDENT_MAX, Staging};
 
-/// The names that nodes get in a handout that varies.
+/// The pool of node names for personalised handouts.
 const NAMES: [&str; 32] = [
     "Ant", "Ape", "Auk", "Bat", "Bee", "Boa", "Cat", "Cod", "Cow", "Doe", "Dog", "Eel", "Elk", "Emu", "Ewe",
     "Fox", "Gnu", "Hen", "Hog", "Jay", "Kea", "Koi", "Moa", "Owl", "Pig", "Pug", "Ram", "Rat", "Ray", "Roe",
     "Tui", "Yak",
 ];
 
-/// What makes a lesson a handout.
+/// The metadata of a student's copy of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Handout {
-    /// Whether an answer counts only for the student who signed it.
+    /// Whether the handout is personalised, so that an answer counts only for the student whose name is on it.
     pub varies: bool,
-    /// The nodes whose names are drawn from the student's.
+    /// The nodes whose names are chosen by hashing the student's name.
     pub renames: NodeSet,
-    /// The student whose copy this is; empty until it is signed.
+    /// The name of the student who owns this copy. It is empty until the student enters it.
     pub student: String,
     /// Distinguishes handouts of the same exercise; may be empty.
     pub id: String,
@@ -42,8 +43,8 @@ object! {
 }
 
 impl Scenario {
-    /// The lesson as students get it: without solutions and their explanations, and without the link to the next
-    /// lesson, which would contain that one's.
+    /// Returns the students' version of the lesson. It omits the solutions, their explanations and the link to the
+    /// next lesson, which would reveal that lesson's solutions.
     #[must_use]
     pub fn handed_out(&self, varies: bool) -> Self {
         let mut copy = Self { id: String::new(), next: String::new(), ..self.signed("") };
@@ -63,7 +64,8 @@ impl Scenario {
         copy
     }
 
-    /// A student's own copy of a handout; with an empty name, the handout itself. Any other scenario stays as it is.
+    /// Returns a handout personalised for `student`, or the unsigned handout if the name is empty. Other scenarios
+    /// are returned unchanged.
     #[must_use]
     pub fn signed(&self, student: &str) -> Self {
         let mut copy = self.clone();
@@ -79,7 +81,8 @@ impl Scenario {
         copy
     }
 
-    /// Names some nodes after a student. Names change no run, so the story stays true and every goal can be reached.
+    /// Chooses node names by hashing the student's name. Names do not affect the run, so the story and its goals
+    /// remain valid.
     fn draw_names(&mut self, nodes: NodeSet, student: &str) {
         self.names.resize(self.weights.len(), String::new());
         let nodes = nodes.and(NodeSet::full(self.weights.len()));

@@ -1,7 +1,7 @@
-//! Stories: how a run is told.
+//! Stories, the narration that an author writes for a run.
 //!
-//! A story is a list of beats. A beat says a sentence when something happens, asks a question, or sets a goal
-//! that a reader reaches by changing the scenario:
+//! A story is a list of steps. A step shows a caption when an event occurs, asks a question, or sets a goal that
+//! the reader reaches by editing the scenario:
 //!
 //! ```json
 //! {"say": "Five servers keep one list. Who may write the next line?"}
@@ -13,14 +13,13 @@
 //!  "hint": "The other four have exactly 5 votes.", "solution": {"weights": [4, 1, 1, 1, 1]}}
 //! ```
 //!
-//! A beat is usually tied to an event: `when` and `before` are claims, counted from the beat before,
-//! and the beat is told at the event that makes its claim true. So a story still works with another seed, or
-//! if a crash is moved. They may also be anchors: `{"at": 900}`, `{"message": "Prepare"}` or `{"change": 1}`.
+//! A step usually has a trigger. `when` and `before` are claims that are counted from the previous step, and the
+//! step is shown at the event that makes its claim true. A story therefore still works if the seed changes or a
+//! crash is moved. A trigger may also be an anchor: `{"at": 900}`, `{"message": "Prepare"}` or `{"change": 1}`.
 //!
-//! A story never says what is not true of the run. It stops before a beat whose event does not happen, or is
-//! brought about by other answers than those of `heard`, or whose voters have other weights than the sentence
-//! counts (`3 + 2 = 5`, `3 of 5`). The later beats depend on it, so from there on the narrator continues
-//! alone.
+//! A story never contradicts its run. It stops before a step whose event does not occur, is caused by replies from
+//! nodes other than `heard`, or has vote counts that differ from the caption's (`3 + 2 = 5`, `3 of 5`). Later steps
+//! depend on that step, so the generated narration takes over from there.
 
 pub(super) mod anchor;
 pub(super) mod handout;
@@ -38,25 +37,25 @@ use crate::script;
 use anchor::CueForm;
 use serde_json::{Map, Value, json};
 
-/// A story step.
+/// One step of a story: a caption, with an optional trigger and a question or goal.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Beat {
-    /// The event at which the beat is told; `None`: directly after the beat before.
+    /// The event at which the step is shown. If `None`, the step directly follows the previous step.
     pub cue: Option<Cue>,
-    /// The sentence.
+    /// The caption.
     pub say: Words,
-    /// Additional text, shown smaller below the sentence.
+    /// Additional text, shown in a smaller font below the caption.
     pub more: Words,
-    /// The nodes that the beat is about.
+    /// The nodes that the step is about.
     pub show: NodeSet,
-    /// The nodes whose answers must bring the event about; empty if it does not matter.
+    /// The nodes whose replies must cause the trigger event. Empty if any nodes may.
     pub heard: NodeSet,
     /// The reader's task.
     pub task: Task,
 }
 
 impl Beat {
-    /// The claims of its cue and of its goal.
+    /// Returns the claims of the step's trigger and goal.
     pub(super) fn claims_mut(&mut self) -> impl Iterator<Item = &mut Claim> {
         let of_goal =
             if let Task::Reach(goal) = &mut self.task { goal.claims.as_mut_slice() } else { &mut [] };
@@ -64,34 +63,34 @@ impl Beat {
     }
 }
 
-/// The event at which a beat is told.
+/// The event at which a story step is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cue {
-    /// The claim that the event makes true. A time, a message or a change of weights is stored as a claim about a fault
-    /// with a reserved number, which is valid only in a cue.
+    /// The condition that triggers the story step when it becomes true. A time, message or weight change is encoded
+    /// as a claim about a reserved fault number, which is valid only in a trigger.
     pub when: Claim,
     /// Whether the run stops just before the event instead of after it.
     pub before: bool,
 }
 
-/// The task that a beat sets the reader.
+/// What a story step asks the reader to do.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Task {
-    /// Nothing but to read on.
+    /// Only read the caption.
     #[default]
     Listen,
-    /// To predict what will happen.
+    /// Answer a question about what will happen.
     Answer(Question),
-    /// To change the scenario until a goal is reached.
+    /// Edit the scenario until a goal is reached.
     Reach(Goal),
 }
 
-/// A question: the run waits for the answer.
+/// A multiple-choice question. Playback pauses until the reader answers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
     /// The possible answers, and whether each is right.
     pub answers: Vec<(Words, bool)>,
-    /// The explanation after the answer.
+    /// The explanation that is shown after the reader answers.
     pub then: Words,
 }
 
@@ -105,16 +104,15 @@ impl Question {
     /// The right answer.
     #[must_use]
     pub fn right(&self) -> &Words {
-        // The reader refuses questions without a right answer.
+        // The parser rejects questions without a correct answer.
         self.answers.iter().find(|(_, right)| *right).map_or(&self.then, |(say, _)| say)
     }
 }
 
-/// Something that the reader is to bring about by changing the scenario.
+/// An outcome that the reader must achieve by editing the scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Goal {
-    /// Claims that must all be true of the run. Empty while the author has not chosen any; the goal is not
-    /// told until then.
+    /// The claims that must all hold. A goal without claims is a draft and is not shown.
     pub claims: Vec<Claim>,
     /// The difficulty, from 1 to 3.
     pub grade: u8,
@@ -122,29 +120,28 @@ pub struct Goal {
     pub hint: Words,
     /// Whether the solution is hidden from readers.
     pub secret: bool,
-    /// A way to reach the goal: new values for fields of the document. The reader may change these fields and no
-    /// others.
+    /// The field values that reach the goal. The reader may change only these fields.
     pub solution: Solution,
 }
 
-/// Fields of a document with new values. A field that is `null` may be changed by a reader, but the solution
-/// leaves it as it is.
+/// A goal's solution, given as new values for top-level scenario fields. A `null` value means that the reader may
+/// change the field, but the solution does not.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Solution(pub(crate) Map<String, Value>);
 
 impl Solution {
-    /// The fields that a reader may change.
+    /// Returns the names of the scenario fields that a reader may change to reach the goal.
     pub fn fields(&self) -> impl Iterator<Item = &str> {
         self.0.keys().map(String::as_str)
     }
 
-    /// Why it cannot be applied to `scenario`, at whose `beat` it stands; `None` if it can.
+    /// Returns the error if the solution cannot be applied to `scenario`. The error's path names the given story step.
     pub(super) fn refusal(&self, scenario: &Scenario, beat: usize) -> Option<Refusal> {
         let refusal = self.applied(scenario).err()?;
         Some(Place::named(&format!("story[{beat}].solution"), &Value::Null).within(refusal))
     }
 
-    /// `scenario` with the solution applied, without its story and everything else that is said about it.
+    /// Returns `scenario` with the solution applied, and without its story and other annotations.
     pub(super) fn applied(&self, scenario: &Scenario) -> Result<Scenario, Refusal> {
         let source = self.0.get(script::ID).filter(|source| !source.is_null());
         let rewritten = source.and_then(|source| scenario.with_script_of(&super::script::bare(source).ok()?));
@@ -180,20 +177,20 @@ impl Scenario {
         goal.solution.applied(self).ok()
     }
 
-    /// Why the first solution that cannot be applied to this scenario is not valid, with its place in the document;
-    /// `None` if all are. Such a document opens all the same, so that its author can mend it.
+    /// Returns the error for the first solution that cannot be applied to this scenario, or `None` if all are
+    /// valid. Such a file still opens, so that its author can fix it.
     #[must_use]
     pub fn invalid_solution(&self) -> Option<Refusal> {
         self.goals().find_map(|(beat, goal)| goal.solution.refusal(self, beat))
     }
 
-    /// The scenario without its story and the next lesson, for work that is about its run only.
+    /// Returns a copy without the story and the link to the next lesson, for analyses that only need the run.
     #[must_use]
     pub fn untold(&self) -> Self {
         Self { story: Vec::new(), stagings: Vec::new(), next: String::new(), handout: None, ..self.clone() }
     }
 
-    /// The beats that fit this scenario: their nodes and clients exist.
+    /// Returns the story steps whose nodes and clients all exist in this scenario.
     #[must_use]
     pub fn fitting(&self, story: &[Beat]) -> Vec<Beat> {
         let (nodes, clients) = (self.instances(), self.clients.len());
@@ -207,7 +204,7 @@ impl Scenario {
         story.iter().filter(fits).cloned().collect()
     }
 
-    /// The goals of the story that have claims, in order, each with the index of its beat.
+    /// Returns the story's goals with their step indices, in order, skipping drafts.
     pub fn goals(&self) -> impl Iterator<Item = (usize, &Goal)> {
         self.story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
             Task::Reach(goal) if !goal.claims.is_empty() => Some((place, goal)),
@@ -215,7 +212,7 @@ impl Scenario {
         })
     }
 
-    /// The questions of the story, in order, each with the index of its beat.
+    /// Returns the story's questions with their step indices, in order.
     pub fn questions(&self) -> impl Iterator<Item = (usize, &Question)> {
         self.story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
             Task::Answer(question) => Some((place, question)),
@@ -223,16 +220,15 @@ impl Scenario {
         })
     }
 
-    /// The first field that differs in `copy` and that the goal does not allow to be changed; `None` if there
-    /// is none.
+    /// Returns the first scenario field that the reader's edited `copy` changes although the goal does not allow it.
     #[must_use]
     pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
         let may: Vec<_> = goal.solution.fields().collect();
         self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy))
     }
 
-    /// The first field about sites and duties that differs in `copy`, and not just because that has other nodes. No
-    /// goal allows these, but a link may change them.
+    /// Returns the first topology field that `copy` changes, ignoring adjustments to a different set of nodes. No
+    /// goal allows such a change, but a link can contain one.
     pub(crate) fn changed_topology(&self, copy: &Self) -> Option<&'static str> {
         let is_changed = |field: &&str| {
             document::differs(field, self, copy) && {
@@ -244,13 +240,13 @@ impl Scenario {
         OF_TOPOLOGY.into_iter().find(is_changed)
     }
 
-    /// The first field that differs in `copy` and is not in `may`.
+    /// Returns the first field that `copy` changes and that is not listed in `may`.
     #[must_use]
     pub fn changed_beside(&self, may: &[&str], copy: &Self) -> Option<&'static str> {
         self.changed_fields(copy).into_iter().find(|field| !may.contains(field))
     }
 
-    /// The fields in which two scenarios make different runs.
+    /// Returns the fields that differ between two scenarios and affect the run.
     pub(super) fn changed_fields(&self, other: &Self) -> Vec<&'static str> {
         if let Some(rewritten) = self.with_script_of(other).filter(|own| own.script() == other.script()) {
             return [rewritten.changed_fields(&other.unsaid()), vec![script::ID]].concat();
@@ -258,7 +254,7 @@ impl Scenario {
         let mut fields = Vec::new();
         for name in EDITABLE.iter().copied().chain(document::unmarked(RUN | FITTED | SAID | SHOWN | ALIAS)) {
             if document::differs(name, self, other) {
-                // Readers know the second run as a protocol.
+                // The interface presents the second run as a choice of protocol.
                 fields.push(if name == "beside" { "protocol" } else { name });
             }
         }
@@ -267,24 +263,24 @@ impl Scenario {
 }
 
 impl Beat {
-    /// Whether the beat is a goal without claims: its author is still writing it, so it is not told.
+    /// Returns whether the step is an unfinished goal, which has no claims and is not shown.
     #[must_use]
     pub fn is_draft(&self) -> bool {
         matches!(&self.task, Task::Reach(goal) if goal.claims.is_empty())
     }
 
-    /// Reads a beat for the story of `about`, as documents write it.
+    /// Parses a story step for the scenario `about` from JSON.
     ///
     /// # Errors
-    /// If the text is not a beat, or mentions something that the scenario does not have.
+    /// Fails if the text is not a story step, or mentions something that the scenario does not have.
     pub fn from_json(text: &str, about: &Scenario) -> Result<Self, Refusal> {
-        // Text without braces is taken as the sentence of a new beat.
+        // Text that is not a JSON object becomes the caption of a new step.
         let is_document = text.trim_start().starts_with('{');
         let value = if is_document { super::parse(text)? } else { json!({ "say": text.trim() }) };
         BeatForm.read(&Place::named("story", &value), about).map(|(beat, ..)| beat)
     }
 
-    /// The beat as documents write it.
+    /// Serialises the step in the format of scenario files.
     #[must_use]
     pub fn to_json(&self, about: &Scenario) -> String {
         BeatForm.write(&(self.clone(), View::Scene, false, Words::default()), about).compact()
@@ -296,7 +292,7 @@ const ANSWERS: List<Answer> = List(Answer, 2, ANSWERS_MAX);
 const SAY: Translated = Translated(SAY_MAX);
 const VIEWS: Choice<View, 3> = Choice(View::NAMED);
 
-/// Reads how the steps of the story at a place are shown. `run` has that story.
+/// Reads the display options of each story step. `run` must already contain the parsed story.
 pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>, Refusal> {
     let beats = BEATS.read(place, run)?;
     Ok(super::picture::stagings_of(&run.story, |beat| {

@@ -1,7 +1,7 @@
-//! The words of a scenario (id, title, text, claims, story), as opposed to its conditions.
+//! The annotations of a scenario (ID, title, text, claims and story), which describe the run but do not affect it.
 //!
-//! Such words are true of the run they were written for. A modified copy is another run, so it drops the
-//! words of its original and keeps those that were written for the copy itself.
+//! Annotations are only true of the run that they were written for. An edited copy therefore drops the original's
+//! annotations, and keeps those that were written for the copy.
 
 use crate::model::Time;
 use crate::scenario::format::document::reset;
@@ -9,7 +9,7 @@ use crate::scenario::format::marks::SAID;
 use crate::scenario::{Claim, Scenario, Words};
 
 impl Scenario {
-    /// The conditions alone: the scenario without anything that is said about it.
+    /// Returns a copy without the title, text, claims, story and other annotations.
     #[must_use]
     pub fn unsaid(&self) -> Self {
         let mut unsaid = Self { stagings: Vec::new(), ..self.clone() };
@@ -21,12 +21,11 @@ impl Scenario {
         unsaid
     }
 
-    /// Adjusts what is said after an edit turned `before` into this scenario. When the conditions first
-    /// differ from `original`, the words of the original are dropped; when they are equal again, these words
-    /// come back.
+    /// Updates the annotations after an edit turned `before` into this scenario. The original's annotations are
+    /// removed when the run first differs from `original`, and restored when it matches again.
     #[must_use]
     pub fn said_anew(mut self, before: &Self, original: &Self) -> Self {
-        // Names change no run.
+        // Node names do not affect the run.
         let run = |scenario: &Self| Self { names: Vec::new(), ..scenario.unsaid() };
         let conditions = run(original);
         let (was_apart, is_apart) = (run(before) != conditions, run(&self) != conditions);
@@ -53,7 +52,7 @@ impl Scenario {
             if self.next == original.next {
                 self.next.clear();
             }
-            // To change its code is how a programming exercise is done.
+            // A programming exercise keeps its handout, because students are expected to edit the code.
             if self.script().is_none() || original.has_tasks() {
                 self.handout = None;
             }
@@ -61,7 +60,7 @@ impl Scenario {
         self.named_after(original)
     }
 
-    /// Keeps the original's name if the two scenarios are equal in everything else, and clears it otherwise.
+    /// Keeps the original's ID if the two scenarios are otherwise equal, and clears the ID if not.
     #[must_use]
     pub fn named_after(mut self, original: &Self) -> Self {
         self.fit_stagings();
@@ -72,7 +71,7 @@ impl Scenario {
         self
     }
 
-    /// The claims about the run, and about the run beside it.
+    /// Returns the claims (expected outcomes) about the main run and about the run that it is compared with.
     fn claims(&self) -> impl Iterator<Item = &Claim> {
         self.claims.iter().chain(self.beside.iter().flat_map(|beside| &beside.claims))
     }

@@ -1,5 +1,4 @@
-//! The solution of a goal, recorded by changing the scenario, and the fields that a reader may change for the
-//! goal.
+//! Records a goal's solution from the author's edits, and tracks which fields a reader may change to reach the goal.
 
 use super::Solution;
 use crate::model::{NodeId, PropertyKind, Time};
@@ -9,12 +8,12 @@ use crate::scenario::{Census, Claim, Scenario, What};
 use crate::sim::Cluster;
 use serde_json::Value;
 
-/// The most nodes for which [`Scenario::goal_claims`] offers "this node comes to lead".
+/// The maximum number of nodes for which [`Scenario::goal_claims`] offers "this node becomes leader".
 const NAMED_MAX: usize = 5;
 
 impl Solution {
-    /// The changes that turn `lesson` into `copy`. `None` if both make the same run, or if they differ in a
-    /// field that no solution can change.
+    /// Returns the changes that turn `lesson` into `copy`, or `None` if both produce the same run or differ in a
+    /// field that no solution may change.
     #[must_use]
     pub fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
         let changed = lesson.changed_fields(copy);
@@ -25,7 +24,8 @@ impl Solution {
         (can && solution.fields().next().is_some()).then_some(solution)
     }
 
-    /// The same solution with `names` in place of those of the lesson's nodes. With none, it survives any renaming.
+    /// Rewrites the solution to use `names` instead of the lesson's node names. If `names` is empty, it uses IDs,
+    /// which survive any renaming.
     pub(in crate::scenario) fn with_names(&self, lesson: &Scenario, names: &[String]) -> Self {
         let mut out = self.clone();
         if let Some(solved) = self.applied(lesson).ok().filter(|_| !lesson.names.is_empty()) {
@@ -51,7 +51,7 @@ impl Solution {
         self.0.values().any(|value| !value.is_null())
     }
 
-    /// The same solution, with the fields that `other` allows to be changed allowed, too.
+    /// Returns the solution, extended so that the reader may also change every scenario field that `other` allows.
     #[must_use]
     pub fn allowing_all_of(mut self, other: &Self) -> Self {
         for field in other.fields() {
@@ -60,20 +60,19 @@ impl Solution {
         self
     }
 
-    /// The solution of a goal that has just been written. A goal must allow something, so this stands in until one is
-    /// recorded.
+    /// Returns the placeholder solution of a new goal, because a goal must allow at least one field.
     pub(crate) fn unrecorded() -> Self {
         Self::untouched("weights")
     }
 
-    /// The fields that the author has allowed although the solution does not change them.
+    /// Returns only the scenario fields that the author lets the reader change although the solution leaves them
+    /// unchanged.
     pub(crate) fn extras(&self) -> Self {
         let is_chosen = *self != Self::unrecorded();
         Self(self.0.clone().into_iter().filter(|(_, value)| is_chosen && value.is_null()).collect())
     }
 
-    /// The same solution, with a reader's permission to change `field` added or removed. A field that the
-    /// solution itself changes stays allowed.
+    /// Allows or forbids the reader to change `field`. A field that the solution itself changes stays allowed.
     #[must_use]
     pub fn allowing(mut self, field: &'static str, is_allowed: bool, lesson: &Scenario) -> Self {
         if !is_allowed && self.needed(lesson).contains(&field) {
@@ -87,13 +86,14 @@ impl Solution {
         self
     }
 
-    /// The fields that cannot be removed: those that the solution changes, or the only one.
+    /// Returns the scenario fields that must stay editable for the reader: those that the solution changes, or the
+    /// only editable field.
     #[must_use]
     pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
         let mut own: Vec<_> = EDITABLE.iter().copied().filter(|field| self.0.contains_key(*field)).collect();
         if own.len() > 1 {
             let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
-            // The values of a solution that is not valid all stay, so that its author can mend them.
+            // Keep all values of an invalid solution, so that its author can fix them.
             own.retain(|field| changed.as_ref().map_or(!self.0[*field].is_null(), |all| all.contains(field)));
         }
         own
@@ -108,8 +108,8 @@ impl Scenario {
         self.changed_fields(copy).into_iter().find(|field| !EDITABLE.contains(field))
     }
 
-    /// Claims to choose a goal from: those that `run` does not fulfil yet, for the whole run and from the
-    /// moment `from` on. `census` is that of the [`Scenario::goal_claims`] in the run.
+    /// Returns the candidate claims for a goal that `run` does not satisfy yet, both for the whole run and starting
+    /// at `from`. `census` must index the run for [`Scenario::goal_claims`].
     #[must_use]
     pub fn open_claims(&self, census: &Census, run: &dyn Cluster, from: Time) -> Vec<Claim> {
         let mut claims = self.goal_claims(from);
@@ -128,7 +128,8 @@ impl Scenario {
         claims
     }
 
-    /// All claims that are offered for a goal, true or not. The events that they count do not depend on `from`.
+    /// Returns all claims from which an author can build a story goal, whether or not they hold. The events that
+    /// they count do not depend on `from`.
     #[must_use]
     pub fn goal_claims(&self, from: Time) -> Vec<Claim> {
         let leads = |claim: &Claim| if let What::Role { role, .. } = claim.what { Some(role) } else { None };

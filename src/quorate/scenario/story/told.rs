@@ -1,4 +1,4 @@
-//! Finds the moments at which the beats of a story are told, and checks that their sentences are true there.
+//! Finds the point in a run at which each story step is shown, and checks that its caption is true there.
 
 use super::{Beat, Cue, Task};
 use crate::model::{NodeId, NodeSet, Notice, Time};
@@ -6,28 +6,28 @@ use crate::scenario::format::document::READERS;
 use crate::scenario::{Census, Claim, Faults, Scenario, What};
 use crate::sim::{Cluster, Detail, Kind, Record};
 
-/// The moment at which a beat is told in a run.
+/// The point in a run at which a story step is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Told {
-    /// The time on show.
+    /// The time of the playhead.
     pub at: Time,
-    /// The last event on show, by its index in the run.
+    /// The index of the last event that has happened at this point.
     pub event: u32,
 }
 
-/// The moment at which each beat of a story is told in a run. `None` from the first beat on that is not true, as
-/// the later ones depend on it.
+/// Returns the position of each story step in a run. The first step that does not match the run gets `None`, and so
+/// do all later steps, because they depend on it.
 #[must_use]
 pub fn told(story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Option<Told>> {
     told_by(&Census::of(&cues(story), run), story, start, run)
 }
 
-/// The claims for which the beats of a story wait.
+/// Returns the claims that trigger the steps of a story.
 pub(in crate::scenario) fn cues(story: &[Beat]) -> Vec<Claim> {
     story.iter().filter_map(|beat| Some(beat.cue?.when)).collect()
 }
 
-/// As [`told`], with a census that was made for the story's cues.
+/// Like [`locate_story_steps`], but uses an existing occurrence index for the story's triggers.
 pub(in crate::scenario) fn told_by(
     census: &Census,
     story: &[Beat],
@@ -60,7 +60,7 @@ fn comes_with(voters: NodeSet, run: &dyn Cluster, node: NodeId, after: u32, even
 }
 
 impl Told {
-    /// The moment just before the event.
+    /// Returns the position in the run just before this position's event.
     pub(super) fn before(self, run: &dyn Cluster) -> Self {
         let event = self.event.saturating_sub(1);
         let at = run.trace().event(event).first().map_or(Time(0), |record| record.at());
@@ -69,8 +69,8 @@ impl Told {
 }
 
 impl Beat {
-    /// The moment at which the beat is told in a run, if the beat before it was told at `last`; `None` if its event
-    /// does not happen or what it says is not true.
+    /// Returns the step's position, given that the previous step is at `last`. Returns `None` if its trigger does
+    /// not occur or its caption is false.
     fn after(&self, last: Told, last_cue: Option<Cue>, census: &Census, run: &dyn Cluster) -> Option<Told> {
         let Some(Cue { when, before }) = self.cue else { return Some(last) };
         if let Some(anchor) = when.anchor() {
@@ -82,8 +82,8 @@ impl Beat {
         is_so.then(|| if before { hit.before(run) } else { hit })
     }
 
-    /// Whether the event at `node` was brought about by answers of the nodes in `heard`, and the votes that
-    /// the beat's sentences count are those nodes' votes.
+    /// Returns whether replies from the nodes in `heard` caused the event at `node`, and the vote counts in the
+    /// step's text match those nodes' votes.
     fn is_so(&self, run: &dyn Cluster, node: NodeId, after: u32, event: u32) -> bool {
         if self.heard.is_empty() {
             return true;
@@ -105,8 +105,8 @@ impl Beat {
             })
     }
 
-    /// A beat without words for the latest noteworthy event at the current moment of `run`. If a beat is told
-    /// there already, the new one has no cue and follows it directly.
+    /// Creates an empty step that is triggered by the latest notable event up to the playhead of `run`. If a step
+    /// is already shown there, the new step has no trigger and follows it directly.
     #[must_use]
     pub fn at(scenario: &Scenario, run: &dyn Cluster) -> Self {
         let (now, until) = run.moment();
@@ -119,8 +119,8 @@ impl Beat {
         let cue = |event: u32, least: Notice| {
             let of_note = trace.event(event).iter().filter_map(|record| of_note(record, run, least));
             let when = Claim::once(of_note.max_by_key(|(rank, _)| *rank)?.1);
-            // If the same happened before, the claim counts only from the whole ms before this event on, as
-            // that is easy to read.
+            // If a matching event occurred earlier, start the claim at this event's time, rounded down to a whole
+            // ms for readability.
             let at = trace.event(event).first().map_or(Time(0), |record| record.at());
             let later = Claim { from: Time(at.0 / 1_000 * 1_000), ..when };
             let census = Census::of(&[when], run);
@@ -135,8 +135,8 @@ impl Beat {
     }
 }
 
-/// The event that a beat could wait for in a record, with its rank (the higher, the more noteworthy). Rules count
-/// from the notice `least` on.
+/// Returns an event pattern with which a story step could match this trace record, preceded by its rank (higher is
+/// more notable). Protocol rules below the notice level `least` are ignored.
 fn of_note(record: &Record, run: &dyn Cluster, least: Notice) -> Option<(u8, What)> {
     let (detail, node) = (record.detail(), Some(record.node));
     if let Detail::Fault { which, opens: true } = detail {
@@ -152,7 +152,7 @@ fn of_note(record: &Record, run: &dyn Cluster, least: Notice) -> Option<(u8, Wha
     }
 }
 
-/// The terms of each sum in a text: 3 and 2 in `S1 has 3 + 2 = 5 votes`.
+/// Parses the sorted operands of each sum in a text, such as 2 and 3 in `S1 has 3 + 2 = 5 votes`.
 fn sums(text: &str) -> impl Iterator<Item = Vec<u32>> {
     let sum = |(end, _): (usize, &str)| {
         let mut words = text[..end].rsplit(' ');
@@ -166,7 +166,7 @@ fn sums(text: &str) -> impl Iterator<Item = Vec<u32>> {
     text.match_indices(" = ").filter_map(sum)
 }
 
-/// Part and whole of each share in a text: 3 and 5 in `3 of 5 are enough`.
+/// Parses each "x of y" in a text, such as 3 and 5 in `3 of 5 are enough`.
 fn shares(text: &str) -> impl Iterator<Item = (u32, u32)> {
     let share = |(at, of): (usize, &str)| {
         let part = text[..at].rsplit(' ').next()?;

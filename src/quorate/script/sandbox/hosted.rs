@@ -1,20 +1,20 @@
-//! Realms in an interpreter that the host provides: on the web, `www/script/interpreter.js`.
+//! Runs scripts in an interpreter that the host provides, which on the web is `www/script/interpreter.js`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::{Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, TIME_MS_MAX};
 
-/// A binding of `www/script/interpreter.js`. Each method calls the function of its name; an error is the string
-/// that the function threw.
+/// A binding to `www/script/interpreter.js`. Each method calls the JavaScript function of the same name, and an
+/// error is the string that it threw.
 pub trait Interpreter {
-    /// Opens a realm, and returns its number.
+    /// Creates an isolated JavaScript context (a realm), and returns its handle.
     fn open(&self, prelude: &str, driver: &str, source: &str, limits: &[u32]) -> Result<u32, String>;
-    /// Hands an event to a realm, and returns its answer.
+    /// Passes an event to a realm, and returns its output.
     fn call(&self, realm: u32, input: &str) -> Result<String, String>;
-    /// The memory of a realm.
+    /// Returns the memory usage of a realm, in bytes.
     fn bytes(&self, realm: u32) -> usize;
-    /// How often QuickJS has asked whether to go on during a realm's last call.
+    /// Returns how often QuickJS polled the interrupt handler during the realm's last call.
     fn polls(&self, _realm: u32) -> u32 {
         0
     }
@@ -26,7 +26,7 @@ thread_local! {
     static INSTALLED: RefCell<Option<Rc<dyn Interpreter>>> = const { RefCell::new(None) };
 }
 
-/// Has the scripts of this thread run in `interpreter` from now on.
+/// Sets the interpreter that runs this thread's scripts from now on.
 pub fn install(interpreter: impl Interpreter + 'static) {
     INSTALLED.set(Some(Rc::new(interpreter)));
 }

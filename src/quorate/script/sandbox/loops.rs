@@ -1,7 +1,7 @@
-//! Moves the line of an endless loop onto the loop.
+//! Corrects the line number that is reported for an infinite loop.
 //!
-//! QuickJS keeps no line for a jump. Stopped on the way back to the top of a loop, it names the last call or
-//! assignment before the loop.
+//! QuickJS records no line number for jumps. If it is interrupted while jumping back to the top of a loop, it
+//! reports the last call or assignment before the loop.
 
 /// The line of the loop that directly follows `line`, or else `line` itself.
 pub(super) fn line_of_loop(source: &str, line: u32) -> u32 {

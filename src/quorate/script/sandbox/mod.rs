@@ -1,16 +1,17 @@
-//! Runs a stranger's JavaScript so that it reaches nothing, and ends.
+//! Runs untrusted JavaScript with resource limits and no access to the host.
 //!
-//! The engine is QuickJS-ng, in the same version everywhere: linked in natively (feature `scripts`), and a wasm
-//! of its own on the web, which the host hands to [`install`]. Both start from `prelude.js`, which removes what
-//! would make runs differ. No script can catch a limit and go on, with one exception: while QuickJS holds the trace of
-//! an uncaught `Error`, it may not report a failed allocation.
+//! The engine is the same version of QuickJS-ng on every platform. Native builds link it (feature `scripts`). On
+//! the web it is a separate wasm module, which the host passes to [`install`]. Both first run `prelude.js`, which
+//! removes sources of nondeterminism. A script cannot catch a limit error and continue, with one exception: QuickJS
+//! may not report a failed allocation while it holds the stack trace of an uncaught `Error`.
 //!
-//! Steps are counted alike in both. Memory and stack are counted in bytes, which depend on the machine, so a
-//! script close to one of these limits may pass in one place and be stopped in another. The operator `**`
-//! is the machine's own: a result that is not exact may differ in its last bit.
+//! Both engines count steps identically. Memory and stack usage depend on the platform, so a script that is close
+//! to these limits may pass on one platform and be stopped on another. The `**` operator is also platform-specific,
+//! so an inexact result may differ in its last bit.
 //!
-//! Natively, QuickJS frees a chain of `WeakMap` entries by a recursion that it does not check. The command therefore
-//! runs scripts on threads with a stack of [`THREAD_STACK_BYTES`], and so should any program that runs a stranger's.
+//! Native QuickJS frees chains of `WeakMap` entries recursively, without a stack check. The CLI therefore runs
+//! scripts on threads with a stack of [`THREAD_STACK_BYTES`], and so should any program that runs untrusted
+//! scripts.
 
 mod hosted;
 mod loops;
@@ -25,46 +26,49 @@ pub use hosted::{Interpreter, install};
 #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
 pub use stall::{STALL_SECONDS, on_stall};
 
-/// The most steps for one event. A step is a call or a jump, so a round of a loop takes two or three.
+/// The maximum number of interpreter steps per event. A step is a call or a jump, so one loop iteration takes two
+/// or three.
 pub const STEPS_MAX: u32 = 1_000_000;
-/// The most memory of one node, in bytes.
+/// The memory limit per node, in bytes.
 pub const MEMORY_MAX: usize = 16 << 20;
-/// The most memory of all nodes of a thread, in bytes. Those with over 2 MiB are stopped early enough to leave
-/// that much to each of the others.
+/// The memory limit for all nodes on a thread, in bytes. Nodes that use more than 2 MiB are stopped early enough to
+/// leave 2 MiB for every other node.
 pub const TOTAL_MEMORY_MAX: usize = 512 << 20;
-/// How deeply calls of ordinary functions can nest on every machine. The stack ends some way beyond.
+/// The call depth that ordinary functions can reach on every platform. The actual stack limit is somewhat higher.
 pub const DEPTH_MAX: u32 = 400;
-/// The most real time for one event: the last resort against steps that are slow. A run that it stops decides nothing.
+/// The wall-clock limit per event, as a last resort against slow steps. A run that exceeds it is inconclusive.
 pub const TIME_MS_MAX: u32 = 3_000;
-/// A stack that no data within [`MEMORY_MAX`] can fill. Only the part that is used takes memory.
+/// A thread stack size that no data structure within [`MEMORY_MAX`] can overflow. Only the used part takes up memory.
 pub const THREAD_STACK_BYTES: usize = 8 * MEMORY_MAX;
 
-/// QuickJS asks its host whether to go on after this many steps.
+/// The number of steps between QuickJS's calls to the interrupt handler.
 const STEPS_PER_POLL: u32 = 10_000;
 const POLLS_MAX: u32 = STEPS_MAX / STEPS_PER_POLL;
-/// A node below this size is never stopped for what others have taken.
+/// A node that uses at most this many bytes is never stopped because of other nodes' memory usage.
 const MEMORY_GUARANTEED: usize = 2 << 20;
-/// The memory in use at which larger nodes are stopped.
+/// The total memory usage above which nodes that exceed `MEMORY_GUARANTEED` are stopped.
 const SHARED_MEMORY_MAX: usize = TOTAL_MEMORY_MAX - crate::model::NODES_MAX * MEMORY_GUARANTEED;
-/// The most time that counts from one poll to the next, as the process may have been suspended between them.
+/// The maximum time between two interrupt polls that counts towards a script's wall-clock limit, because the
+/// process may have been suspended in between.
 const POLL_MS_MAX: u32 = TIME_MS_MAX / 6;
 const PRELUDE: &str = include_str!("prelude.js");
 
 thread_local! {
-    /// The memory of all live realms, as last measured.
+    /// The memory usage of all live runtimes on this thread, as last measured.
     static TOTAL_BYTES: Cell<usize> = const { Cell::new(0) };
-    /// The number of scripts that the clock has stopped.
+    /// The number of scripts that have exceeded the wall-clock limit.
     static CLOCK_STOPS: Cell<u64> = const { Cell::new(0) };
-    /// The polls during all events so far.
+    /// The total number of interrupt polls on this thread.
     static POLLS: Cell<u64> = const { Cell::new(0) };
 }
 
-/// About how many steps the scripts of this thread have taken.
+/// Returns the approximate number of interpreter steps executed on this thread.
 pub(crate) fn steps() -> u64 {
     POLLS.get() * u64::from(STEPS_PER_POLL)
 }
 
-/// Does `work`, which runs scripts; `None` if only a clock could stop one of them, so that the result proves nothing.
+/// Calls `work`, which runs scripts. Returns `None` if a script exceeded a wall-clock limit, because the result is
+/// then inconclusive.
 pub(crate) fn decided<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     let timed = || {
         let before = CLOCK_STOPS.get();
@@ -74,7 +78,8 @@ pub(crate) fn decided<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send
     isolated(timed).flatten()
 }
 
-/// Does `work`, which runs scripts. Natively it has a thread of its own; `None` if that stalls, and is left behind.
+/// Calls `work`, which runs scripts. Native builds use a separate thread, and abandon it and return `None` if it
+/// stalls.
 pub(crate) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
     if !hosted::is_installed() {
@@ -92,21 +97,22 @@ pub fn is_ready() -> bool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Halt {
     pub cause: Cause,
-    /// The line in the source, from 1; 0 if unknown.
+    /// The 1-based source line, or 0 if it is unknown.
     pub line: u32,
 }
 
 /// Why a script was stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
-    /// What it threw, such as `TypeError: not a function`.
+    /// The script threw this error, such as `TypeError: not a function`.
     Error(String),
     Steps,
     Memory,
     Depth,
-    /// [`TIME_MS_MAX`] has passed, which a slow machine may be to blame for.
+    /// The script exceeded [`TIME_MS_MAX`], possibly only because the machine is slow.
     Clock,
-    /// It was about to learn that the driver has frozen an object. That is no fault of the script.
+    /// The script was about to notice that the driver had frozen a stored object as an optimisation. This is not an
+    /// error in the script, and the call is retried without freezing.
     Frozen,
     NoInterpreter,
 }
@@ -128,7 +134,7 @@ impl Halt {
         Self { cause, line: line.and_then(|line| line.parse().ok()).unwrap_or(0) }
     }
 
-    /// Counts a stop by the clock, and moves the line of an endless loop onto the loop.
+    /// Counts a wall-clock timeout, and corrects the line number of an infinite loop.
     fn noted(mut self, source: &str) -> Self {
         CLOCK_STOPS.set(CLOCK_STOPS.get() + u64::from(self.cause == Cause::Clock));
         if matches!(self.cause, Cause::Steps | Cause::Clock) {
@@ -138,12 +144,12 @@ impl Halt {
     }
 }
 
-/// A context of one of the two engines.
+/// A JavaScript context in the native or the hosted QuickJS engine.
 trait Engine {
     fn call(&mut self, input: &str) -> Result<String, Halt>;
-    /// Its memory, or a little more. This is asked after every call.
+    /// Returns the memory usage in bytes, possibly slightly overestimated. This is called after every event.
     fn bytes(&mut self) -> usize;
-    /// How often it was polled during the last call.
+    /// Returns the number of interrupt polls during the last call.
     fn polls(&self) -> u32;
 }
 
@@ -166,8 +172,8 @@ impl Realm {
         Ok(Self { engine, source: source.to_owned(), bytes: 0 })
     }
 
-    /// Calls `begin(input)`, runs all promise jobs, and returns what `end()` gives. After an error the realm
-    /// must be dropped.
+    /// Calls `begin(input)`, runs all promise jobs, and returns the result of `end()`. The runtime must be dropped
+    /// after an error.
     pub(crate) fn call(&mut self, input: &str) -> Result<String, Halt> {
         let output = self.engine.call(input).map_err(|halt| halt.noted(&self.source))?;
         POLLS.set(POLLS.get() + u64::from(self.engine.polls()));

@@ -1,4 +1,4 @@
-//! Realms in the QuickJS that is linked in, each with a runtime of its own.
+//! Runs scripts in the natively linked QuickJS, with a separate runtime for each node.
 //!
 //! This makes the same calls in the same order as `www/script/machine.js`. Every call is a step, so an endless
 //! loop stops on the same line in both.
@@ -15,9 +15,9 @@ use super::{
     Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, STEPS_PER_POLL, TIME_MS_MAX, stall,
 };
 
-/// Half of the smallest stack of a thread, which is the main one on Windows.
+/// The JavaScript stack limit. It is half of the smallest thread stack, which is the main thread's on Windows.
 const STACK_BYTES: usize = 512 << 10;
-/// Measuring memory walks the heap, so it is done only when that has grown by this much.
+/// Measuring memory walks the heap, so it is only repeated after the heap has grown by this much.
 const GROWTH_BYTES: usize = 384 << 10;
 /// A heap that has once been measured is also measured after this many calls, as it may have shrunk.
 const CALLS_PER_MEASUREMENT: u32 = 64;
@@ -25,19 +25,19 @@ const CALLS_PER_MEASUREMENT: u32 = 64;
 pub(super) struct Native {
     context: Context,
     watchdog: Rc<Watchdog>,
-    /// The memory when it was last measured, and the calls since.
+    /// The heap size at the last measurement.
     measured: usize,
     calls: u32,
 }
 
-/// What a script has used up, kept where it cannot reach.
+/// Tracks the steps and time that a script has used, out of the script's reach.
 #[derive(Default)]
 struct Watchdog {
     is_armed: Cell<bool>,
     polls: Cell<u32>,
     last_poll: Cell<Option<Instant>>,
     spent: Cell<Duration>,
-    /// The first limit that was passed, as [`Halt::parse`] names it.
+    /// The name of the first limit that was exceeded, as [`Halt::parse`] expects it.
     passed: OnceCell<String>,
 }
 
@@ -106,7 +106,8 @@ impl Native {
         Ok(Self { context, watchdog, measured: 0, calls: 0 })
     }
 
-    /// Whether the heap is larger than `bytes`. QuickJS tells that at once only by refusing an allocation.
+    /// Returns whether the heap is larger than `bytes`. The only fast way to find out is to set that limit and
+    /// attempt an allocation.
     fn exceeds(&self, bytes: usize) -> bool {
         self.context.runtime().set_memory_limit(bytes);
         let is_refused = self
@@ -116,7 +117,7 @@ impl Native {
         is_refused
     }
 
-    /// Does `work` within the limits of one event.
+    /// Runs `work` under the limits for one event.
     fn run<T>(&self, work: impl FnOnce(&Ctx) -> rquickjs::Result<T>) -> Result<T, Halt> {
         self.watchdog.arm();
         self.context.with(|ctx| {
@@ -175,8 +176,8 @@ fn harden<'js>(ctx: &Ctx<'js>, watchdog: &Rc<Watchdog>, driver: &str) -> rquickj
     invoke(ctx, "start", (ctx.eval::<Value, _>(driver)?, before, after))
 }
 
-/// Notes where a script passed a limit, and uses up the steps until the next poll, so that its very next step
-/// is interrupted. Otherwise a loop around `new Promise`, which swallows interrupts, would never end.
+/// Records where a script exceeded a limit, and uses up the steps until the next poll, so that the script's next
+/// step is interrupted. Otherwise a loop around `new Promise`, which swallows interrupts, would never end.
 fn unwind<'js>(ctx: &Ctx<'js>, sites: &Value<'js>) -> rquickjs::Result<()> {
     let hooks = hooks(ctx)?;
     if hooks.get::<_, Value>("stoppedAt")?.is_null() {
@@ -192,7 +193,7 @@ fn drain_jobs(ctx: &Ctx) -> rquickjs::Result<()> {
     ctx.drain_jobs().or_else(|error| Err(ctx.throw(error.into_value(ctx)?)))
 }
 
-/// The object that the prelude returned.
+/// Returns the JavaScript object with the hook functions that `prelude.js` defines.
 fn hooks<'js>(ctx: &Ctx<'js>) -> rquickjs::Result<Object<'js>> {
     ctx.userdata::<Object>().map(|hooks| hooks.clone()).ok_or(Error::Unknown)
 }
@@ -205,7 +206,8 @@ fn invoke<'js, T: FromJs<'js>>(
     hooks(ctx)?.get::<_, Function>(hook)?.call(arguments)
 }
 
-/// Invokes a hook that throws nothing by itself: if it fails, the stack or the memory is full.
+/// Invokes a hook that never throws by itself. A failure means that the stack or memory is exhausted, and stops the
+/// script.
 fn notify<'js, T: FromJs<'js>>(
     ctx: &Ctx<'js>,
     watchdog: &Watchdog,

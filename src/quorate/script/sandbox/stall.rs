@@ -1,7 +1,7 @@
-//! Notices a script that is stuck inside one built-in.
+//! Detects a script that is stuck inside a built-in function.
 //!
-//! The linked QuickJS cannot be interrupted there, nor can a thread be killed, so a program can only leave the thread
-//! behind, or say so and exit. On the web, fuel stops just the node.
+//! Native QuickJS cannot be interrupted there, and threads cannot be killed. A program can therefore only abandon
+//! the thread, or report the stall and exit. On the web, fuel metering stops just the affected node.
 
 use super::THREAD_STACK_BYTES;
 use std::cell::OnceCell;
@@ -12,10 +12,11 @@ use std::sync::{Arc, OnceLock, Weak};
 use std::thread;
 use std::time::Duration;
 
-/// The seconds after which an event that has not ended counts as stalled.
+/// The number of seconds after which an unfinished event counts as stalled.
 pub const STALL_SECONDS: u32 = 20;
 
-/// The seconds after which isolated work is given up although its events end: built-ins can make each of them slow.
+/// The total time limit for isolated work, in seconds. Built-in functions can make every event slow without any of
+/// them stalling.
 const ISOLATED_SECONDS_MAX: u32 = 600;
 
 const LOOK: Duration = Duration::from_secs(1);
@@ -23,16 +24,17 @@ const LOOK: Duration = Duration::from_secs(1);
 static HANDLER: OnceLock<fn()> = OnceLock::new();
 
 thread_local! {
-    /// Goes up when this thread enters a script and when it leaves one, so it is odd inside.
+    /// Incremented whenever this thread enters or leaves a script, so it is odd while a script is running.
     static CROSSINGS: OnceCell<Arc<AtomicUsize>> = const { OnceCell::new() };
 }
 
-/// Has `handler` called on another thread if a script stalls. Call this before any script runs; the first call counts.
+/// Registers a handler that is called on another thread if a script stalls. Call this before any script runs. Only
+/// the first call has an effect.
 pub fn on_stall(handler: fn()) {
     HANDLER.get_or_init(|| handler);
 }
 
-/// Does `work`, which runs a script.
+/// Calls `work`, which runs a script, with stall detection.
 pub(super) fn watch<T>(work: impl FnOnce() -> T) -> T {
     let cross = || CROSSINGS.with(|crossings| crossings.get_or_init(watched_counter).fetch_add(1, Relaxed));
     cross();
@@ -51,7 +53,7 @@ fn watched_counter() -> Arc<AtomicUsize> {
     crossings
 }
 
-/// Ends with the watched thread.
+/// Calls `handler` if the monitored thread stalls. Returns when that thread exits.
 fn monitor(crossings: &Weak<AtomicUsize>, handler: fn()) {
     let mut looks = Looks::default();
     while let Some(count) = crossings.upgrade().map(|crossings| crossings.load(Relaxed)) {
@@ -62,7 +64,8 @@ fn monitor(crossings: &Weak<AtomicUsize>, handler: fn()) {
     }
 }
 
-/// Does `work` on a thread of its own; `None` if a script stalls there, or takes too long in all. The handler is not called for that.
+/// Runs `work` on a separate thread. Returns `None`, without calling the stall handler, if a script stalls or the
+/// total time limit is exceeded.
 pub(super) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     let (crossings, (sender, receiver)) = (Arc::<AtomicUsize>::default(), channel());
     let (own_crossings, own_work) = (Arc::clone(&crossings), work.clone());
@@ -83,7 +86,8 @@ pub(super) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Sen
     None
 }
 
-/// Looks at the crossings of a thread. They are counted in place of time, so that a suspended process does not look stalled.
+/// Detects a stall by sampling a thread's entry and exit counter. It counts samples instead of time, so that a
+/// suspended process does not appear stalled.
 #[derive(Default)]
 struct Looks {
     last: usize,

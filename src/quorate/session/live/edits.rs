@@ -10,27 +10,28 @@ use crate::session::{Action, Edit, Selection, Session};
 use crate::sim::{Intervention, Kind, Sieve, Which};
 use std::rc::Rc;
 
-/// Something that a person asks of the sandbox.
+/// A user's request to the live sandbox.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum LiveIntent {
-    /// Opens a scenario live, at the given time or at the author's start.
+    /// Opens a scenario as a live run, at the given time or at the scenario's start time.
     Open(Box<Scenario>, Option<Time>),
-    /// Opens another protocol's sandbox. Where that makes sense, it keeps the weights, the faults and the moment.
+    /// Opens another protocol's sandbox. The weights, faults and playhead position carry over where possible.
     Protocol(&'static Entry),
-    /// Changes the number of nodes. The sandbox starts afresh if it is untouched, or if its nodes have different jobs.
+    /// Changes the number of nodes. The sandbox is reset if it is unedited, or if its nodes have different roles.
     Nodes(usize),
     /// Goes back to time zero, without faults and manual actions.
     StartAgain,
     /// Plays the protocol's first story.
     Tour,
-    /// Makes these edits as one live action.
+    /// Applies these edits as one live action.
     Act(Vec<Edit>),
-    /// See [`Session::suspend`].
+    /// Pauses the live run while a menu or dialog is open (`true`), or lets it resume (`false`). See
+    /// [`Session::suspend`].
     Suspend(bool),
     /// Goes to the next [step](crate::status::LiveStep).
     NextStep,
-    /// Goes to the previous step. From the action that interrupted a lesson, it returns to that lesson.
+    /// Goes to the previous step, or returns to the interrupted lesson if there is no earlier step.
     PreviousStep,
 }
 
@@ -50,7 +51,7 @@ impl Session {
                 self.open_as(Scenario::sandbox(other), None, true);
                 self.state_editor.is_open = is_setting_state && other.state.is_some();
                 if let Some(carried) = carried {
-                    // It is an edit of that sandbox, so that it counts as the user's work.
+                    // Apply it as an edit to the new sandbox, so that it counts as the user's work.
                     self.playback.wanted = at.unwrap_or_default();
                     self.show(Rc::new(carried));
                 }
@@ -72,7 +73,7 @@ impl Session {
                     self.when_computed(|session| _ = session.steer(Action::Replay));
                 }
             }
-            // A message may have arrived already, and then its edit is a what-if.
+            // If the message has already arrived, the edit is a what-if instead of a live action.
             LiveIntent::Act(edits) if matches!(edits[..], [Edit::Touch(..) | Edit::Intervene(_)]) => {
                 self.edit(&edits[0], None)
             }
@@ -109,14 +110,15 @@ impl Session {
         self.recompute(false);
     }
 
-    /// Completes an edit of a live session that has been accepted.
+    /// Adapts an accepted edit to a live session, and returns the scenario to commit. An edit at the playhead
+    /// discards later actions. Any other edit to the run starts a comparison with the unedited run.
     pub(in crate::session) fn live_edit(&mut self, scope: Scope, mut edited: Scenario) -> Scenario {
         let now = self.playback.wanted;
         if scope == Scope::Now && !self.is_live() && self.acts_live() {
             edited = self.begin_detour(edited);
         }
         let Some(live) = &mut self.live else { return edited };
-        // The time played is no part of the edit.
+        // The duration played so far is not part of the edit.
         edited.duration = self.scenario.duration;
         // In the editor of the starting state, there is no run to compare.
         if scope == Scope::Words || self.state_editor.is_open {
@@ -132,14 +134,14 @@ impl Session {
         }
         (live.baseline, live.reached) = (None, now);
         self.playback.playing |= std::mem::take(&mut live.is_suspended);
-        // An audience predicts what follows before it sees it.
+        // Stay paused while presenting, so that the audience can predict what happens next.
         self.playback.playing &= !self.is_presented;
         self.detour.iter_mut().for_each(|detour| detour.since = detour.since.min(now));
         let forgotten = changed(&edited, Some(self.focus), false, |scenario| {
             let (faults, actions) = (scenario.fault_specs(), scenario.interventions.clone());
             scenario.forget_after(now);
             scenario.interventions.retain(|action| !self.is_about_later_message(action));
-            // An embed's author may have fixed either of them.
+            // An embed's author may have locked the faults or the manual actions.
             if !self.may_edit("faults") {
                 scenario.set_faults(faults);
             }
@@ -151,7 +153,7 @@ impl Session {
         forgotten.unwrap_or(edited)
     }
 
-    /// Whether an action that has no time of its own is about a message that has not been sent yet.
+    /// Returns whether `action` has no time of its own and targets a message that has not been sent yet.
     fn is_about_later_message(&self, action: &Intervention) -> bool {
         let (None, Some(Which::Named(name))) = (action.at(), action.message()) else { return false };
         let (trace, spec) = (self.run().trace(), self.run().spec());

@@ -1,7 +1,8 @@
-//! A live session, whose runs grow with the playhead and have no end.
+//! Live sessions, whose runs have no fixed end and are extended as the playhead advances.
 //!
-//! Growing changes neither the session's own scenario nor its undo list. Tools and exports need a duration, so they get a
-//! copy that ends a little after the latest moment played. That copy is updated whenever the run stops or is edited.
+//! Extending a run changes neither the session's scenario nor its undo stack. Tools and exports need a duration, so
+//! they get a copy that ends shortly after the latest time played. That copy is updated whenever the run stops or
+//! is edited.
 //!
 //! A run grows in steps of 20 ms. It is never finished, so it has no recovery check. An action at the playhead, such as
 //! a crash, removes all later faults, repairs and manual actions, and the run continues. A change to the past, such as
@@ -24,35 +25,40 @@ use crate::status::{LiveStep, State, Status, Tracker};
 use crate::verdict::RunSummary;
 use std::rc::Rc;
 
-/// The amount by which a run grows at once. It is summarised once for each such step.
+/// The simulated time by which a live run is extended in one step. The run is summarised once per step.
 const GROWTH: Span = Span::ms(20);
-/// The time after the latest moment played that tools and exports include, so that they see the effect of the last action.
+/// The extra time that tools and exports include after the latest time played, so that they see the effect of the
+/// last action.
 const AFTERMATH: Span = Span::ms(2_000);
-/// The longest time in which **Step** looks for the next event.
+/// How far ahead the **Step** button searches for the next event.
 const STEP_MAX: Span = Span::ms(5_000);
-/// The wall time for which a status stays at the normal speed, in ms. The run waits rather than outdate it earlier.
+/// The minimum wall-clock time for which a status is displayed at normal speed, in ms. Playback waits if the status
+/// would change sooner.
 const STATUS_MS: f64 = 1_500.0;
-/// The size at which a run stops growing, with a margin so that it never counts as large.
+/// The trace length at which a live run stops being extended. It stays below the length at which features that scan
+/// the whole run are disabled.
 pub(super) const RECORDS_MAX: usize = TOLD_MAX / 10 * 9;
 
 /// The state that only a live session has.
 pub(super) struct Live {
-    /// The moment at which it was opened.
+    /// The playhead's position when the session was opened.
     opened_at: Time,
-    /// The latest moment that was played.
+    /// The latest time that the playhead has reached.
     pub(super) reached: Time,
-    /// The scenario for tools and exports.
+    /// A copy of the scenario with a fixed duration, for tools and exports.
     pub(super) played: Rc<Scenario>,
-    /// During a what-if, the scenario before it. Both runs then end at `reached`, so that they can be compared.
+    /// During a what-if edit, the scenario before the edit. Both runs then end at `played_until`, so that they can
+    /// be compared.
     pub(super) baseline: Option<Rc<Scenario>>,
-    /// Whether the run is stopped for a menu, a dialog or a what-if, and not because the user has paused it.
+    /// Whether the run is stopped for a menu, a dialog or a before-and-after comparison, and not because the user
+    /// has paused it.
     is_suspended: bool,
     pub(super) tracker: Tracker,
-    /// The step at which a presented run waits.
+    /// The step at which the run is paused in Present mode.
     step: Option<LiveStep>,
-    /// The wall time for which the status has been played, in ms at the normal speed.
+    /// How long the current status has been displayed, in wall-clock ms at normal speed.
     status_ms: f64,
-    /// Whether the run waits until the status has been read.
+    /// Whether playback is waiting so that the user can read the status.
     is_waiting: bool,
 }
 
@@ -71,12 +77,13 @@ impl Live {
         }
     }
 
-    /// The time up to which a new run is computed; `None` if it has an end.
+    /// Returns the time up to which a new live run is computed, or `None` while an edited run is being compared
+    /// with the original, because both then have a fixed end.
     pub(super) fn horizon(&self) -> Option<Time> {
         self.baseline.is_none().then(|| horizon(self.reached))
     }
 
-    /// Prepares to compute a scenario again, to be shown at some time. Returns the scenario for the labs.
+    /// Prepares to recompute `scenario` with the playhead at `at`. Returns the scenario to simulate.
     pub(super) fn restart(&mut self, scenario: &Scenario, at: Time) -> Rc<Scenario> {
         self.tracker.invalidate();
         if self.baseline.is_none() {
@@ -95,7 +102,8 @@ impl Live {
         Scenario { duration: self.duration(), ..scenario.clone() }
     }
 
-    /// A scenario as a what-if compares it. The result must not depend on repairs that the playhead has not reached.
+    /// Returns `scenario` prepared for a what-if comparison. Faults that end after the played time become
+    /// permanent, so that the result does not depend on future repairs.
     fn compared(&self, scenario: &Scenario) -> Rc<Scenario> {
         let mut compared = self.until_now(scenario);
         compared.edit_faults_of_both_runs(|faults| {
@@ -135,21 +143,22 @@ impl Session {
         self.live.as_ref().map_or(Time(self.scenario.duration.0), |live| live.reached)
     }
 
-    /// The moment that a reload restores. A live run that has only been watched starts where it did before.
+    /// Returns the playhead position that a page reload restores. An unedited live run returns to where it was opened.
     #[doc(hidden)]
     #[must_use]
     pub fn moment_to_restore(&self) -> Time {
         self.live.as_ref().filter(|_| !self.is_edited()).map_or(self.wanted(), |live| live.opened_at)
     }
 
-    /// What is true of a live run at the playhead, as of the last tick; `None` in the first download of the page.
+    /// Returns the status of the live run at the playhead, as of the last tick. It is `None` until the page has
+    /// loaded the status code.
     #[doc(hidden)]
     #[must_use]
     pub fn status(&self) -> Option<&Status> {
         self.live.as_ref()?.tracker.status()
     }
 
-    /// The summary of a live run from a time up to the playhead.
+    /// Returns a summary of the live run between `from` and the playhead.
     #[doc(hidden)]
     #[must_use]
     pub fn summary_since(&self, from: Time) -> Option<RunSummary> {
@@ -199,7 +208,7 @@ impl Session {
         }
     }
 
-    /// Brings the durations of the labs and of [`Self::scenario`] up to date.
+    /// Updates the durations of the displayed runs' scenarios and of [`Self::scenario`] to the time played.
     pub(super) fn update_duration(&mut self) {
         let Some(live) = self
             .live
@@ -213,7 +222,7 @@ impl Session {
         self.labs_mut().zip([first].into_iter().chain(second)).for_each(|(lab, own)| lab.scenario = own);
     }
 
-    /// Makes the runs reach beyond a time if they can. Going beyond the compared runs ends a what-if.
+    /// Extends the live runs past `at`, if possible. Moving past the end of the compared runs ends a what-if.
     pub(super) fn grow_past(&mut self, at: Time) {
         let Some(live) = &mut self.live else { return };
         if live.baseline.take_if(|_| at >= live.reached).is_some() {
@@ -226,7 +235,7 @@ impl Session {
         }
     }
 
-    /// Grows the runs until there is an event to step to.
+    /// Extends the live runs until there is an event to step to.
     pub(super) fn grow_to_event(&mut self, least: Notice) {
         let last = self.frame().at + STEP_MAX;
         while self.is_live()
@@ -241,12 +250,12 @@ impl Session {
             && self.limit() >= last
             && self.focused().event_from(self.frame().event, true, least).is_none()
         {
-            // Nothing happens any more, but a step still lets time pass.
+            // There are no more events, but stepping still advances the time.
             self.go(Moment::Time(self.frame().at + GROWTH));
         }
     }
 
-    /// Lets wall time pass for a live run that is playing.
+    /// Advances a playing live run by `wall_ms` of wall-clock time.
     pub(super) fn play_live(&mut self, wall_ms: f64) {
         let ratio = if let Speed::Ratio(ratio) = self.playback.speed { ratio } else { Speed::LIVE };
         self.update_status();

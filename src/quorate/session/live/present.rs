@@ -1,7 +1,7 @@
-//! A live run in front of an audience, which waits after each action and then goes step by step.
+//! Live runs in Present mode, which pause after each action and then advance step by step.
 //!
-//! An action in a presented lesson begins a *detour*: a live session takes the place of the lesson's. That one is kept
-//! whole, so the return finds the same step, answers and undo list.
+//! An action in a presented lesson starts a *detour*, in which a live session replaces the lesson's session. The
+//! lesson's session is kept intact, so returning restores its step, answers and undo stack.
 
 use super::STEP_MAX;
 use crate::model::Time;
@@ -13,7 +13,7 @@ use crate::sim::{Kind, Moment};
 use crate::status::{LiveStep, steps};
 use std::rc::Rc;
 
-/// The number of events that are searched at once for the previous step.
+/// The number of events in each batch when searching backwards for the previous step.
 const EVENTS_BACK: u32 = 256;
 
 /// The lesson that a live run has interrupted.
@@ -23,7 +23,8 @@ pub(in crate::session) struct Detour {
     pub(super) since: Time,
 }
 
-/// A lesson without its words. Even its title may state an outcome that no longer holds.
+/// Converts a lesson to a live scenario without its text. The title is removed too, because it may state an outcome
+/// that no longer holds.
 fn untold(lesson: Scenario) -> Scenario {
     Scenario { title: Words::default(), ..lesson }.into_live()
 }
@@ -33,7 +34,8 @@ impl Session {
     #[doc(hidden)]
     pub fn set_presented(&mut self, is_presented: bool) {
         self.is_presented = is_presented;
-        // The editor of a lesson needs its story, and an edited lesson is stored nowhere else.
+        // Return to the lesson, because the lesson editor needs the story and an edited lesson is not stored
+        // anywhere else.
         if !is_presented && self.interrupted().is_some_and(|lesson| lesson.is_written() || lesson.is_edited())
         {
             self.end_detour();
@@ -54,14 +56,15 @@ impl Session {
         self.detour.as_ref().map(|detour| &*detour.lesson)
     }
 
-    /// The step at which a presented live run waits, as of the last tick.
+    /// Returns the step at which a live run is paused in Present mode, as of the last tick.
     #[doc(hidden)]
     #[must_use]
     pub fn live_step(&self) -> Option<&LiveStep> {
         self.live.as_ref()?.step.as_ref()
     }
 
-    /// Whether an action at the playhead is a live action. Goals and the tables of real clusters are about whole runs.
+    /// Returns whether an action at the playhead is treated as a live action. It is not during a goal or for a real
+    /// cluster, because those concern whole runs.
     #[doc(hidden)]
     #[must_use]
     pub fn acts_live(&self) -> bool {
@@ -69,8 +72,9 @@ impl Session {
             || self.is_presented && self.task.is_none() && self.scenario.cluster.is_none() && !self.is_large()
     }
 
-    /// Whether the selected node or message is still to take its turn in the present instant. With equal delays, several
-    /// steps share an instant, and an action after it would come too late to stop what the audience has not seen yet.
+    /// Returns whether the selected node, or the selected message's receiver, has a delivery that is not yet
+    /// displayed at the current timestamp. With equal delays, several steps share a timestamp, so an action
+    /// scheduled after it would be too late to prevent steps that the audience has not seen.
     pub(in crate::session) fn is_selection_due(&self) -> bool {
         let node = match self.selection {
             Selection::Node(node) => node,
@@ -81,7 +85,7 @@ impl Session {
         };
         let (trace, frame) = (self.run().trace(), self.frame());
         let (shown, later) = trace.records().split_at(trace.records_until(frame.event));
-        // An action before the instant must not undo a step of the node, or replace another action.
+        // Moving the action before this timestamp must not undo a displayed step of the node or replace another action.
         let is_final = shown.iter().rev().take_while(|record| record.at() == frame.at).any(|record| {
             self.selection == Selection::Node(record.node) || matches!(record.kind, Kind::Fault | Kind::Hand)
         });
@@ -92,8 +96,8 @@ impl Session {
             && due.any(|record| record.kind == Kind::Arrive && record.node == node)
     }
 
-    /// Goes back to the fault or repair that was just made. More may happen in its instant: a node that resumes handles
-    /// all its queued messages at once.
+    /// Moves the playhead back to the fault or repair that was just added. Other events may share its timestamp,
+    /// because a resumed node handles all its queued messages at once.
     pub(in crate::session) fn wait_at_fault(&mut self) {
         let (trace, frame) = (self.run().trace(), self.frame());
         let shown = trace.records()[..trace.records_until(frame.event)].iter().enumerate().rev();
@@ -103,7 +107,8 @@ impl Session {
         }
     }
 
-    /// Makes the session live for an accepted action, and returns the edited scenario as a live one.
+    /// Replaces the lesson's session with a live session for an accepted action, and returns `edited` as a live
+    /// scenario.
     pub(in crate::session) fn begin_detour(&mut self, edited: Scenario) -> Scenario {
         let since = self.playback.wanted;
         let mut live = Self::blank(untold(Scenario::clone(&self.scenario)), Some(since), STOPPED, true);
@@ -126,14 +131,15 @@ impl Session {
         self.steer(Action::Read(live.narrator.reader));
     }
 
-    /// Goes to the next step, or to the previous one. This ends a what-if.
+    /// Moves a live run to its next or previous presentation step. This ends any comparison with the run before an
+    /// edit.
     pub(super) fn step_live(&mut self, is_forward: bool) {
         self.set_playing(false);
         self.selection = Selection::Nothing;
         self.grow_past(self.end());
         self.settle();
         match if is_forward { Some(self.next_step()) } else { self.previous_step() } {
-            // Going to the latest event does not by itself undo the time that has passed since.
+            // Seeking to the current event would not rewind the time that has passed since then.
             Some(Moment::Event(event)) if event == self.frame().event => {
                 self.go(Moment::Time(time_of(self.run().trace(), event)));
             }
@@ -143,7 +149,8 @@ impl Session {
         }
     }
 
-    /// Grows the run up to its next step. If there is none for a long time, that time passes.
+    /// Extends the run to its next step and returns that position. If no step comes soon, returns the end of the
+    /// searched period.
     fn next_step(&mut self) -> Moment {
         let (mut at, mut searched) = (self.frame().at, self.frame().event);
         let last = at + STEP_MAX;
@@ -162,7 +169,7 @@ impl Session {
         }
     }
 
-    /// The previous step; `None` at the start of a detour.
+    /// Returns the position of the previous step, or `None` at the start of the live run.
     fn previous_step(&self) -> Option<Moment> {
         let (run, frame) = (self.run(), self.frame());
         let since = self.detour.as_ref().map_or(Time(0), |detour| detour.since);

@@ -21,12 +21,12 @@ const UNSUPPORTED: [(&str, &str); 5] = [
     ("kind: innodbcluster", "MySQL Group Replication"),
 ];
 
-/// The IDs of the assumptions which mean that the members were guessed.
+/// The IDs of the assumptions that an importer records when it has to guess a cluster's members.
 pub(super) const GUESSED_MEMBERS: [&str; 2] = ["members", "replica-count"];
-/// The ID of the assumption that a store runs on separate hosts.
+/// The ID of the assumption that the coordination store runs on separate hosts.
 const STORE_HOSTS: &str = "store-hosts";
 
-/// What kind of deployment file a text is, if it is one.
+/// Returns the name of the deployment file format of `text`, or `None` if it is not a deployment file.
 pub(super) fn kind(text: &str) -> Option<Words> {
     let keys: Vec<_> = lines(text).filter_map(|line| Some(line.text.split_once(':')?.0)).collect();
     let has = |key: &str| keys.contains(&key);
@@ -35,7 +35,7 @@ pub(super) fn kind(text: &str) -> Option<Words> {
     } else if has("services") && (has("image") || has("build") || has("environment")) {
         Some(words!("a Compose file"))
     } else {
-        // Pages and programs can have one such key too.
+        // One key is not enough, because a web page or source file can contain one too.
         let lower = text.to_lowercase();
         let signs = HELM_KEYS.into_iter().filter(|key| has(key)).count()
             + usize::from(has("replicas") && has("enabled"));
@@ -44,7 +44,7 @@ pub(super) fn kind(text: &str) -> Option<Words> {
     }
 }
 
-/// The systems that a text in lower case mentions.
+/// Returns the systems mentioned in `text`, which must be in lower case.
 fn named_systems(text: &str) -> impl Iterator<Item = System> {
     let all = System::ALL.iter().rev().copied();
     all.filter(|system| system.descriptor().deployment.keywords.iter().any(|word| text.contains(word)))

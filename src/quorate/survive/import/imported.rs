@@ -1,4 +1,4 @@
-//! The result of an import, whose nodes can also be named by their addresses.
+//! An imported cluster, whose nodes can be referred to by name or by address.
 
 use crate::scenario::{Refusal, Words};
 use crate::survive::input::addresses::{Address, authority, find, port};
@@ -17,7 +17,8 @@ pub struct Imported {
 }
 
 impl Imported {
-    /// Each address with the names that it got, unless they are evident. It has a port only if that tells nodes apart.
+    /// Returns each address with the site and node names assigned to it, omitting names that are obvious from the
+    /// address. A port is only included if it distinguishes nodes.
     #[doc(hidden)]
     #[must_use]
     pub fn names(&self) -> Vec<(String, Vec<String>)> {
@@ -53,7 +54,8 @@ impl Imported {
         self.cluster.assign(&[site, &self.resolve(names, |own| &own.node)].concat())
     }
 
-    /// Replaces the addresses in a list by names. `whole` chooses the name for an address without a port.
+    /// Replaces the addresses in a comma-separated list with names. `name_for_host` chooses the name for an address
+    /// without a port.
     fn resolve(&self, list: &str, whole: fn(&Address) -> &str) -> String {
         let resolve = |given: &str| {
             let (address, isolation) = given.trim().strip_suffix("..").map_or((given, ""), |own| (own, ".."));

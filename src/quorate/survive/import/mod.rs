@@ -22,7 +22,7 @@ use crate::survive::model::{Cluster, System};
 pub use imported::Imported;
 use serde::de::IgnoredAny;
 
-/// The greatest size of a file, in bytes. Only a genesis file, which also holds every account, may be larger.
+/// The maximum input size. Only a genesis file may be larger, because it also lists every account.
 const FILE_MAX: usize = 1 << 20;
 
 /// The number of bytes at the start of a file by which its format is recognised.
@@ -34,7 +34,6 @@ const DOCUMENT: Format = Format::new(
     |text, _| document(text, &source::plain(text)),
 );
 
-/// All formats, by rank.
 fn formats() -> Vec<&'static Format> {
     let mut all: Vec<_> =
         System::ALL.iter().flat_map(|system| system.descriptor().formats).chain([&DOCUMENT]).collect();
@@ -42,11 +41,11 @@ fn formats() -> Vec<&'static Format> {
     all
 }
 
-/// Reads a cluster document, a run that carries one, or the configuration or member list of a system.
+/// Imports a cluster from a cluster file, a scenario that contains one, or a system's configuration or member list.
 ///
 /// # Errors
-/// If the format is unknown, the file is broken, or it has a setting without which the answer would be wrong. The
-/// refusal names the line, or the field of a JSON value.
+/// If the format is unknown, the file is malformed, or it has an unsupported setting that would change the result.
+/// The error identifies the line or the JSON field.
 pub fn import(text: &str) -> Result<Imported, Refusal> {
     import_all(&[("", text)])
 }
@@ -97,10 +96,10 @@ fn too_large(size: usize) -> Refusal {
     whole(words!("at most {most} KB", most), words!("{kb} KB", kb))
 }
 
-/// A cluster, its report, and the number of unread lines.
+/// An imported cluster, the importer's report, and the number of input lines that were not understood.
 type Reading = (Cluster, Report, usize);
 
-/// Reads the text as it is, unless joining wrapped lines lets the importer understand more of it.
+/// Parses the input as it is, or with wrapped lines rejoined if the importer then understands more of it.
 fn read_unwrapped(files: &Files) -> Result<Reading, Refusal> {
     let (original, mut numbers) = (read(&files.text, files), files.continuations.clone());
     let line = |number| Line { number, text: "" };
@@ -148,7 +147,7 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     if let Some(refusal) = deployment.clone()
         && let Some(kind) = deployment::kind(&head)
     {
-        // A single node with assumptions only means that the file lists no members.
+        // If the result is a single node with assumptions, the file did not list any members.
         let is_guess = |id: &String| {
             cluster.nodes.len() == 1
                 || deployment::GUESSED_MEMBERS.iter().any(|own| id.split(':').next() == Some(own))
@@ -173,7 +172,7 @@ fn read(text: &str, files: &Files) -> Result<Reading, Refusal> {
     Ok((cluster, report, unread))
 }
 
-/// The system other than `own` of which a line is characteristic.
+/// Returns the system to which `line` appears to belong, unless it could belong to `own`.
 fn other_system(line: &str, own: System) -> Option<System> {
     let matches = |system: &System| {
         system.descriptor().formats.iter().any(|format| match format.sign {
@@ -217,7 +216,8 @@ fn recognise(head: &str) -> Option<&'static Format> {
     })
 }
 
-/// Reads a cluster document. Its names are its author's, so it is cleaned only if it is not JSON as it stands.
+/// Parses a cluster file. The sanitised text is only used if the original is not valid JSON, so that the author's
+/// names are preserved.
 fn document(text: &str, plain: &str) -> Result<Cluster, Refusal> {
     let text = text.trim_start_matches('\u{feff}');
     let has_object = |line: &str| line.trim_start().starts_with('{');
@@ -226,14 +226,14 @@ fn document(text: &str, plain: &str) -> Result<Cluster, Refusal> {
         return Cluster::from_json(&crate::scenario::unfenced(text));
     }
     let start = json::start(plain).unwrap_or(0);
-    // What follows the object is a prompt, unless it goes on like JSON: then a brace has closed too early.
+    // Text after the object is taken to be a shell prompt. If it looks like more JSON, a brace closed too early.
     let end = json::parse_as::<IgnoredAny>(plain, start).ok().map(|(_, end)| end);
     let end = end.filter(|&end| !plain[end..].contains(['"', '{', '}'])).unwrap_or(plain.len());
     Cluster::from_json(&source::in_place(plain, start, &plain[start..end]))
 }
 
 fn unknown(text: &str) -> Refusal {
-    // A document may be broken before its `system`.
+    // A cluster file may have a syntax error before its `system` key.
     if let Some(start) = json::start(text).filter(|_| text.len() <= FILE_MAX)
         && let Err(refusal) = json::parse(text, start)
     {

@@ -11,7 +11,7 @@ use std::net::Ipv6Addr;
 pub(in crate::survive) struct Address {
     pub node: String,
     pub is_arbiter: bool,
-    /// The name under which the node's whole machine is lost.
+    /// The host or site name to use when the user asks about the failure of this node's whole machine.
     pub machine: String,
     /// The host, and the port if it is known.
     pub text: String,
@@ -24,7 +24,7 @@ impl fmt::Debug for Address {
     }
 }
 
-/// The usable addresses that an importer has reported, in the order of the nodes.
+/// Collects the valid addresses that an importer has reported, in node order.
 pub(in crate::survive) fn collect(cluster: &Cluster, report: &Report) -> Vec<Address> {
     let mut all = Vec::new();
     for node in &cluster.nodes {
@@ -48,7 +48,7 @@ pub(in crate::survive) fn collect(cluster: &Cluster, report: &Report) -> Vec<Add
     all
 }
 
-/// The addresses that a user means. There are none if a short host name or a port leaves a choice.
+/// Returns the addresses that match the user's input. The result is empty if a short host name or a port is ambiguous.
 pub(in crate::survive) fn find<'a>(all: &'a [Address], given: &str) -> Vec<&'a Address> {
     let mut found: Vec<_> = all.iter().filter(|own| is_same(&own.text, given)).collect();
     let wanted = port(given);

@@ -1,13 +1,14 @@
-//! Recognises a command that was copied without its prompt. Only queries count, as others may change the cluster.
+//! Recognises commands that were pasted without a prompt. Only read-only queries are accepted, because other
+//! commands may have changed the cluster.
 
 use super::settings::is_among;
 
-/// The programs that print what importers read, and those that run them elsewhere.
+/// Programs whose output the importers read, and wrappers such as `ssh` that run them.
 const PROGRAMS: &str = "sudo ssh docker docker-compose podman kubectl oc time watch cd ls cat grep egrep head tail \
     less echo printf curl etcdctl consul pvecm pcs corosync-quorumtool zkCli zkServer zookeeper-shell mongo mongosh \
     redis-cli valkey-cli mysql mariadb psql patronictl kafka-topics kafka-configs kafka-metadata-quorum \
     kafka-broker-api-versions kafka-cluster";
-/// The words that make such a command a query, and those that prevent it.
+/// Words that mark a command as read-only, unless it also contains one of the `MUTATING_WORDS`.
 const QUERIES: &str = "cd ls cat grep egrep head tail status health list members nodes describe show select get \
     info role conf config topology master masters replicas slaves sentinels ckquorum corosync-quorumtool version \
     validators genesis commit srvr stat mntr less list-peers get-config show-config \
@@ -19,7 +20,7 @@ const STATEMENTS: &str = "sentinel get-master-addr-by-name,info replication,info
     sentinel masters,sentinel replicas,sentinel slaves,sentinel sentinels,sentinel ckquorum,get /zookeeper/config";
 const MONGODB: [&str; 4] =
     ["rs.conf()", "rs.config()", "rs.status()", "db.adminCommand({replSetGetConfig: 1})"];
-/// The words with which a program or a person reports a failure.
+/// Words that indicate a failure in program output or prose.
 const FAILURES: &str =
     "down dead offline stopped crashed unreachable unhealthy failed error refused cannot unable";
 const FAILURES_ZH: &str =
@@ -27,7 +28,8 @@ const FAILURES_ZH: &str =
 /// The words that report a failure when they are negated.
 const STATES: &str = "run* respond* reachable healthy available work* start* serving up";
 
-/// Whether a text has a word or an option from a list. A compound such as `master-3` or `dead-letter` is one word.
+/// Returns whether `text` contains a word or option from the space-separated `list`. A compound such as `master-3`
+/// or `dead-letter` counts as one word.
 fn mentions(text: &str, list: &str) -> bool {
     let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '-');
     words.any(|word| is_among(&word.trim_matches('-').to_lowercase(), list))

@@ -10,14 +10,15 @@ pub(in crate::survive) struct Files {
     pub text: String,
     /// The numbers of the lines that may continue a wrapped line.
     pub continuations: Vec<usize>,
-    /// The first line of each file but the first, including files that `grep` names.
+    /// The line number at which each file after the first starts. This includes files that only appear as `grep`
+    /// prefixes.
     pub starts: Vec<usize>,
     /// Each file's name, and the number of lines before it.
     names: Vec<(String, usize)>,
 }
 
 impl Files {
-    /// Combines pairs of a name and a text.
+    /// Concatenates files, which are given as (name, text) pairs.
     pub fn new(files: &[(&str, &str)]) -> Self {
         let (mut all, mut before) = (Self::default(), 0);
         for (name, text) in files {

@@ -1,4 +1,4 @@
-//! Input which shows that a cluster is weaker than its member list suggests.
+//! Handles input that shows a cluster to be less healthy or durable than its member list suggests.
 
 use super::Report;
 use super::source::{lines, refuse_line};
@@ -6,7 +6,7 @@ use crate::scenario::{Refusal, words};
 use crate::survive::model::Member;
 use crate::survive::model::facts::UNSYNCED;
 
-/// Records that a line shows a node, which has its final name, to be down or stale.
+/// Marks a node as down because `line` shows that it is down or stale. The node must already have its final name.
 pub(in crate::survive) fn mark_down(node: &mut Member, line: usize, report: &mut Report) {
     if node.started {
         (node.started, node.down) = (false, true);
@@ -19,14 +19,14 @@ pub(in crate::survive) fn mark_down(node: &mut Member, line: usize, report: &mut
     }
 }
 
-/// The error for a problem that [`mark_down`] cannot express.
+/// Returns the error for an input line that shows a failure in the cluster which [`mark_down`] cannot express.
 pub(in crate::survive) fn degraded(line: usize) -> Refusal {
     let expected =
         words!("from a healthy cluster (otherwise, paste only the configuration and test that failure)");
     refuse_line(line, expected, words!("a sign that a member has already failed"))
 }
 
-/// Rejects different leaders. Each comes with the number of its line.
+/// Returns an error if the input names more than one leader. Each entry is a line number and a leader.
 pub(in crate::survive) fn check_one_leader<T: PartialEq>(leaders: &[(usize, T)]) -> Result<(), Refusal> {
     let Some((line, _)) = leaders.iter().find(|(_, own)| *own != leaders[0].1) else { return Ok(()) };
     let expected = words!("from a cluster with one leader (paste one status at a time)");

@@ -7,7 +7,7 @@ use std::net::IpAddr;
 /// The maximum number of addresses that are compared in pairs.
 const COMPARED_MAX: usize = 256;
 
-/// An address or URL from its host on.
+/// Removes the scheme and credentials from an address or URL.
 pub(super) fn after_credentials(address: &str) -> &str {
     address.rsplit("://").flat_map(|rest| rest.rsplit('@')).next().unwrap_or_default()
 }
@@ -26,7 +26,7 @@ pub(in crate::survive) fn host(address: &str) -> String {
     }
 }
 
-/// Only hosts of the same kind can be told apart.
+/// How a host is written. Two hosts can only be known to differ if they are of the same kind.
 #[derive(PartialEq)]
 pub(in crate::survive) enum Kind {
     Local,

@@ -1,4 +1,4 @@
-//! JSON among other text, such as the prompts of a shell.
+//! Finds and parses JSON that is surrounded by other text, such as shell prompts.
 
 use super::source::{line_at, quoted, refuse_line};
 use crate::scenario::{Found, Refusal, Words, words};
@@ -21,7 +21,7 @@ pub(in crate::survive) fn start(text: &str) -> Option<usize> {
     None
 }
 
-/// The offsets of the well-formed values that begin a line, up to the first that is broken, whose offset is the last.
+/// Returns the offsets of the JSON values that start a line, up to and including the first malformed value.
 pub(in crate::survive) fn starts(text: &str) -> impl Iterator<Item = usize> {
     std::iter::successors(start(text), |&at| {
         let mut values = serde_json::Deserializer::from_str(&text[at..]).into_iter::<IgnoredAny>();
@@ -31,7 +31,7 @@ pub(in crate::survive) fn starts(text: &str) -> impl Iterator<Item = usize> {
     })
 }
 
-/// The keys of the object with which a text begins, as far as it can be read.
+/// Returns the keys of the object at the start of `text`, up to the first syntax error.
 pub(in crate::survive) fn keys(text: &str) -> Vec<String> {
     struct Keys<'a>(&'a mut Vec<String>);
 
@@ -52,17 +52,17 @@ pub(in crate::survive) fn keys(text: &str) -> Vec<String> {
     }
 
     let mut keys = Vec::new();
-    // The keys before a mistake still tell the format, whose reader then names the mistake.
+    // The keys before a syntax error still identify the format, whose parser then reports the error.
     let _ = serde_json::Deserializer::from_str(text).deserialize_map(Keys(&mut keys));
     keys
 }
 
-/// Reads the value at `start`, whatever follows it.
+/// Parses the JSON value at offset `start`, ignoring any text after it.
 pub(in crate::survive) fn parse(text: &str, start: usize) -> Result<Value, Refusal> {
     parse_as(text, start).map(|(value, _)| value)
 }
 
-/// Reads the value at `start`, and gives the offset of its end.
+/// Deserialises the JSON value at offset `start`, and returns it with its end offset.
 pub(in crate::survive) fn parse_as<T: DeserializeOwned>(
     text: &str,
     start: usize,
@@ -84,19 +84,19 @@ pub(in crate::survive) fn parse_as<T: DeserializeOwned>(
     Err(refuse_line(line, words!("part of a complete, well-formed object"), found))
 }
 
-/// The refusal of the field at `path`, which is missing if its value is `null`.
+/// Returns the input error for the field at `path`. A `null` value is reported as a missing field.
 pub(in crate::survive) fn refuse(path: String, expected: Words, value: &Value) -> Refusal {
     let found = if value.is_null() { Found::Nothing } else { Found::Value(shown(value)) };
     Refusal { path, expected, found }
 }
 
-/// Describes a value in an error. Only numbers are quoted, because other values may be private.
+/// Describes a value for an error message. Only numbers are shown, because other values may be private.
 pub(in crate::survive) fn shown(value: &Value) -> Words {
     let text = value.to_string();
     if text.trim_matches('"').parse::<f64>().is_ok() { quoted(&text) } else { words!("something else") }
 }
 
-/// The items of a list; none for any other value.
+/// Returns the items of a JSON array, or an empty slice for any other value.
 pub(in crate::survive) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

@@ -1,7 +1,7 @@
 //! Input that lists members more than once, either for two clusters or for one cluster at different times.
 //!
-//! A command, a header or a new file starts another list, and the last list is used. Rows that cannot belong to one
-//! cluster are rejected. Rows that might not are read as one cluster, which is recorded as an assumption.
+//! A command, a header or a new file starts a new list, and the last list is used. Rows that cannot belong to the
+//! same cluster are rejected. If that is unclear, the rows are read as one cluster and an assumption is recorded.
 
 use super::Report;
 use super::source::{Line, lines};
@@ -9,10 +9,10 @@ use super::wraps::PLACEHOLDER;
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::facts::{LAST_LIST, ONE_CLUSTER};
 
-/// The members of one list, each with its line.
+/// The cluster members from one member list in the input, each with its input line.
 pub(in crate::survive) type List<'a, T> = Vec<(Line<'a>, T)>;
 
-/// Collects rows into lists.
+/// Groups parsed member rows into lists.
 pub(in crate::survive) struct Lists<'a, T> {
     lists: Vec<List<'a, T>>,
     /// Whether the next row belongs to the last list.
@@ -37,12 +37,12 @@ impl<'a, T> Lists<'a, T> {
         self.is_open &= self.lists.last().is_some_and(|list| !report.separates(list[0].0, line));
     }
 
-    /// The latest row, if its list is open.
+    /// Returns the most recently parsed member row, unless its member list has already ended.
     pub fn latest(&mut self) -> Option<&mut T> {
         self.lists.last_mut().filter(|_| self.is_open)?.last_mut().map(|(_, row)| row)
     }
 
-    /// The last list, with a note if an earlier one has other members. `key` is what tells members apart.
+    /// Returns the last list, and adds a note if an earlier list has different members. `key` identifies a member.
     pub fn last<K: Ord>(mut self, key: impl Fn(&T) -> K, report: &mut Report) -> List<'a, T> {
         let keys = |list: &List<'a, T>| {
             list.iter().map(|(_, row)| key(row)).collect::<std::collections::BTreeSet<_>>()
@@ -56,7 +56,8 @@ impl<'a, T> Lists<'a, T> {
     }
 }
 
-/// The first row below an empty line within a list. Three or more rows that are double-spaced throughout have none.
+/// Returns the first row that follows a blank line within a list. Uniform double spacing of three or more rows is
+/// ignored.
 pub(in crate::survive) fn below_empty_line<'a, T>(text: &str, rows: &List<'a, T>) -> Option<Line<'a>> {
     let within = rows.first()?.0.number..=rows.last()?.0.number;
     let filled: Vec<usize> =
@@ -69,7 +70,8 @@ pub(in crate::survive) fn below_empty_line<'a, T>(text: &str, rows: &List<'a, T>
     rows.iter().map(|(line, _)| *line).find(|line| line.number >= number)
 }
 
-/// The reason for a [`doubt`] about a row that is separated from the previous one.
+/// Returns the text that explains why a member row may belong to another cluster: a gap separates it from the
+/// previous row.
 pub(in crate::survive) fn gap() -> Words {
     words!("the list has a gap above this member")
 }
@@ -89,7 +91,7 @@ pub(in crate::survive) fn repeated(line: Line<'_>) -> Refusal {
     )
 }
 
-/// Records that the list on one line replaces an earlier list.
+/// Records that the member list that starts on `line` replaces the list on line `earlier`.
 pub(in crate::survive) fn replaces(line: usize, earlier: usize, report: &mut Report) {
     report.assume(&LAST_LIST, "");
     report.notes.push(words!(

@@ -1,4 +1,4 @@
-//! What the importers of all systems share.
+//! Parsing code shared by the importers of all systems.
 
 crate::model::translations!(crate::survive::input);
 
@@ -25,20 +25,21 @@ use crate::survive::model::Cluster;
 /// How a format is recognised.
 #[derive(Clone, Copy)]
 pub(super) enum Sign {
-    /// By whether a text has a characteristic line.
+    /// Tests whether the text contains a line that is characteristic of the format.
     Line(fn(&str) -> bool),
-    /// JSON or JavaScript, by the text and its top-level keys. Next to another format, it is recognised by `key`.
+    /// Tests a JSON or JavaScript object by its text and top-level keys. If it is mixed with another format, `key`
+    /// identifies it.
     Object { key: &'static str, test: fn(&str, &[String]) -> bool },
 }
 
 type Reader = fn(&str, &mut Report) -> Result<Cluster, Refusal>;
 
-/// A configuration file or command output.
+/// A kind of configuration file or command output that can be imported.
 pub(super) struct Format {
-    /// If a text matches several formats, the one with the lowest rank is read. No two have the same rank.
+    /// If a text matches several formats, the one with the lowest value is used. The values are unique.
     pub rank: u8,
     pub sign: Sign,
-    /// Whether a text is a file of this system that does not describe a cluster by itself.
+    /// Tests whether a text belongs to this system but does not describe a cluster by itself.
     pub is_part: fn(&str) -> bool,
     pub read: Reader,
     /// Whether the text may exceed the usual size limit.

@@ -1,23 +1,23 @@
-//! Names for nodes and sites that give no address away.
+//! Chooses node and site names that do not reveal addresses.
 //!
-//! The test is by shape and errs on the side of privacy: a harmless name that looks like an address is replaced too.
+//! Addresses are detected by pattern. To protect privacy, a harmless name that looks like an address is also replaced.
 
 use super::source::is_invisible;
 use crate::survive::model::{Member, NAME_MAX};
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv6Addr;
 
-/// The greatest length of a name, in characters, less room for the number that tells equal names apart.
+/// The maximum length of a name in characters, leaving room for a suffix that distinguishes duplicates.
 const LENGTH_MAX: usize = NAME_MAX - 6;
 
-/// The length from which a run of hexadecimal digits is taken for an id. An IPv4 address in hexadecimal has 8.
+/// A sequence of at least this many hexadecimal digits is treated as an ID. An IPv4 address in hexadecimal has 8.
 const HEX_MIN: usize = 8;
 
-/// The length from which a word is taken for a key, or for an address in Bech32.
+/// A word of at least this length is treated as a key or a Bech32 address.
 const KEY_MIN: usize = 32;
 
-/// Gives each node its final name. Its present name is the one from the file: a name, a host, a URL or nothing. If
-/// that says nothing without the address, or the same as another's, the node is called `numbered(index)`.
+/// Replaces each node's raw name from the file (a name, host, URL or empty string) with its final name. If the
+/// redacted name is empty or a duplicate, the node is called `numbered(index)`.
 pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) -> String) {
     let wishes: Vec<_> = nodes.iter().map(|node| public(&node.name)).collect();
     let mut counts = BTreeMap::new();
@@ -31,7 +31,8 @@ pub(in crate::survive) fn assign(nodes: &mut [Member], numbered: impl Fn(usize) 
     }
 }
 
-/// The name itself or, if it is in use, a variant with letters for digits, which nobody mistakes for the original.
+/// Returns `name` if it is unused. Otherwise, returns a variant with letters instead of digits, which cannot be
+/// mistaken for the original.
 pub(super) fn unused(name: &str, used: &BTreeSet<String>) -> String {
     let letter = |c: char| c.to_digit(10).map_or(c, |digit| b"zabcdefghi"[digit as usize].into());
     let mut free = name.to_owned();
@@ -42,7 +43,7 @@ pub(super) fn unused(name: &str, used: &BTreeSet<String>) -> String {
     free
 }
 
-/// Takes a name, with a number after it if it is taken already.
+/// Adds `name` to `taken` and returns it, with a numeric suffix if it was already taken.
 pub(in crate::survive) fn unique(name: &str, taken: &mut BTreeSet<String>) -> String {
     let (mut free, mut number) = (name.to_owned(), 1);
     while !taken.insert(free.clone()) {
@@ -52,7 +53,7 @@ pub(in crate::survive) fn unique(name: &str, taken: &mut BTreeSet<String>) -> St
     free
 }
 
-/// What may be shown of a name, if anything.
+/// Returns the part of a name that is safe to publish, or `None` if no part is.
 pub(in crate::survive) fn public(name: &str) -> Option<String> {
     let printable: String =
         name.chars().filter(|&c| !is_invisible(c) && (!c.is_control() || c.is_whitespace())).collect();
@@ -65,7 +66,7 @@ pub(in crate::survive) fn public(name: &str) -> Option<String> {
     (name.contains(char::is_alphabetic) && name != "localhost" && !has_ipv4(&name)).then_some(name)
 }
 
-/// A word without its scheme, domain, port and path; nothing if it is an address or a key.
+/// Removes the scheme, domain, port and path from a word. Returns `None` if the word is an IP address, an ID or a key.
 fn public_word(word: &str) -> Option<&str> {
     let (is_url, host) = word.split_once("://").map_or((false, word), |(_, rest)| (true, rest));
     let is_key = |run: &str| run.len() >= KEY_MIN;

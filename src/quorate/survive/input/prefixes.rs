@@ -13,7 +13,7 @@ const EXTENSIONS: &str = "conf cfg cnf yml yaml properties json txt out dynamic 
 
 /// Splits a line into the label in its prefix, such as a line number, and the rest.
 type Split = fn(&str) -> Option<(&str, &str)>;
-/// Whether the labels of two successive lines are consistent.
+/// Tests whether the prefixes of two successive lines fit together, for example as consecutive line numbers.
 type Follows = fn(&str, &str) -> bool;
 
 const KINDS: [(Split, Follows); 6] = [
@@ -93,19 +93,19 @@ fn number(line: &str) -> Option<(&str, &str)> {
     (1..=5).contains(&digits).then(|| line.split_at(digits))
 }
 
-/// `12:`, or `12-` for a context line.
+/// Splits off a `grep` line number, which is `12:`, or `12-` for a context line.
 fn grep_number(line: &str) -> Option<(&str, &str)> {
     let (number, rest) = number(line).filter(|_| timestamp(line).is_none())?;
     Some((number, rest.strip_prefix([':', '-'])?))
 }
 
-/// A number and a tab, which a terminal turns into two spaces.
+/// Splits off a `cat -n` line number. It is followed by a tab, which a terminal turns into two spaces.
 fn cat_number(line: &str) -> Option<(&str, &str)> {
     let (number, rest) = number(line.trim_start())?;
     Some((number, rest.strip_prefix('\t').or(rest.strip_prefix("  ")).or(rest.is_empty().then_some(""))?))
 }
 
-/// `zoo.cfg:`, `zoo.cfg:12:` or `zoo.cfg-12-`.
+/// Splits off a file name prefix such as `zoo.cfg:`, `zoo.cfg:12:` or `zoo.cfg-12-`.
 fn file_name(line: &str) -> Option<(&str, &str)> {
     let mut splits = line.match_indices([':', '-']).take(16).map(|(at, _)| line.split_at(at));
     let is_file = |name: &str| name.rsplit_once('.').is_some_and(|(_, end)| is_among(end, EXTENSIONS));
@@ -114,20 +114,20 @@ fn file_name(line: &str) -> Option<(&str, &str)> {
     is_path(name).then_some((name, rest))
 }
 
-/// `members:12:`, for a file with any name.
+/// Splits off a prefix such as `members:12:`, in which the file may have any name.
 fn numbered_name(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = line.split_once(':').filter(|(name, _)| is_path(name) && number(name).is_none())?;
     Some((name, number(rest)?.1.strip_prefix(':')?))
 }
 
-/// `redis-1  | `, as Docker Compose prints it.
+/// Splits off a Docker Compose prefix such as `redis-1 | `.
 fn container(line: &str) -> Option<(&str, &str)> {
     let (name, rest) = line.split_once(" |")?;
     // Ansible's headers have the same shape.
     (is_path(name.trim_end()) && !rest.ends_with(">>")).then(|| (name.trim_end(), unspaced(rest)))
 }
 
-/// An ISO 8601 time, which may be in brackets, or the prefix of `journalctl`.
+/// Splits off an ISO 8601 timestamp, which may be in brackets, or a `journalctl` prefix.
 fn timestamp(line: &str) -> Option<(&str, &str)> {
     let after = |text, shape: &str| {
         let (start, rest) = str::split_at_checked(text, shape.len())?;

@@ -1,4 +1,4 @@
-//! What an importer has done with each line, and what it had to assume.
+//! Tracks which input lines an importer has used, and which assumptions it has made.
 
 use super::names;
 use super::source::{Line, line_at};
@@ -7,10 +7,11 @@ use crate::survive::model::Member;
 use crate::survive::model::facts::Fact;
 use std::collections::BTreeSet;
 
-/// An importer marks each line that it understands. Common code reports all other lines.
+/// The notes, assumptions and addresses from an import. An importer also marks each line that it understands, so
+/// that shared code can report the others.
 #[derive(Default)]
 pub(in crate::survive) struct Report {
-    /// Remarks about the text. They are shown once, and do not stay with the cluster.
+    /// Notes about the input. They are shown once and are not saved with the cluster.
     pub notes: Vec<Words>,
     /// Entries for `Cluster::assumptions`.
     pub assumptions: Vec<String>,
@@ -18,16 +19,18 @@ pub(in crate::survive) struct Report {
     pub addresses: Vec<(String, String)>,
     /// Pairs of a node's name and the private name that it replaces. They are accepted like addresses.
     pub aliases: Vec<(String, String)>,
-    /// Whether the importer has made a site of each machine.
+    /// Whether the importer created one site per machine, so that a site failure represents a machine failure.
     pub sites_are_machines: bool,
-    /// The words of the text, in lower case.
+    /// All words of the input in lower case, which generated node names must avoid.
     words: BTreeSet<String>,
-    /// Indexed by line number. A genesis file can have millions of lines.
+    /// Whether each line has been handled, indexed by line number. This is not a set, because a genesis file can
+    /// have millions of lines.
     accounted: Vec<bool>,
-    /// The byte offset of the last span, and the number of line breaks before it.
+    /// The start offset in bytes of the last input range marked as handled, and the number of line breaks before
+    /// it. This avoids recounting lines.
     cursor: (usize, usize),
     flagged: BTreeSet<usize>,
-    /// The first line of each file but the first.
+    /// The line number at which each file after the first starts.
     file_starts: Vec<usize>,
 }
 
@@ -37,12 +40,12 @@ impl Report {
         Self { words, file_starts, ..Self::default() }
     }
 
-    /// Records an address, URL or host name of the node with this final name. It never reaches the cluster.
+    /// Records an address, URL or host name for the node with this final name. It is never stored in the cluster.
     pub fn address(&mut self, name: &str, address: &str) {
         self.addresses.push((name.into(), address.into()));
     }
 
-    /// Records the names that the input gives these nodes, where they had to be hidden.
+    /// Records the nodes' original names as aliases, if they were replaced for privacy.
     pub fn original_names<'a>(&mut self, nodes: &[Member], originals: impl Iterator<Item = &'a str>) {
         let hidden = nodes.iter().zip(originals).filter(|(_, name)| names::public(name).is_none());
         self.aliases.extend(hidden.map(|(node, name)| (node.name.clone(), name.into())));
@@ -53,12 +56,12 @@ impl Report {
         names::unused(name, &self.words)
     }
 
-    /// Like [`names::assign`], for numbers that are only positions in a list.
+    /// Calls [`names::assign`] with fallback names made of `stem` and the node's position in the list.
     pub fn name_nodes(&self, nodes: &mut [Member], stem: &str) {
         names::assign(nodes, |index| self.invent(&format!("{stem}-{}", index + 1)));
     }
 
-    /// Accounts for the lines of a value that occupies these bytes of the text.
+    /// Marks all lines in this byte range of `text` as handled.
     pub fn account_span(&mut self, text: &str, span: std::ops::Range<usize>) {
         let (from, breaks) = if self.cursor.0 <= span.start { self.cursor } else { (0, 0) };
         let first = breaks + line_at(&text[from..], span.start - from);
@@ -102,7 +105,8 @@ impl Report {
         self.file_of(a) != self.file_of(b)
     }
 
-    /// Records an assumption. The subject may be empty. It appears in links, so it must not be private.
+    /// Records an assumption that the import relies on. `subject` names the setting or node concerned, and may be
+    /// empty. It appears in share links, so it must not be private.
     pub fn assume(&mut self, fact: &Fact, subject: &str) {
         let id = if subject.is_empty() { fact.id.to_owned() } else { format!("{}:{subject}", fact.id) };
         if !self.assumptions.contains(&id) {

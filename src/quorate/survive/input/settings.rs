@@ -21,7 +21,7 @@ pub(in crate::survive) fn option_value(
             let choice = choices.iter().find(|choice| **choice == text || Some(**choice) == word);
             (choice.map(|choice| Value::from(*choice)), Words::each(|_| choices.join(" / ")))
         }
-        // Free text may be private, so its importer must read it.
+        // Free text may be private, so the system's own importer must handle it.
         OptionKind::Text => return Ok(None),
         OptionKind::Number | OptionKind::PerSite => {
             (text.parse::<u32>().ok().map(Value::from), words!("a whole number"))
@@ -38,7 +38,7 @@ pub(in crate::survive) fn switch(text: &str) -> Option<bool> {
     (is_on || is(["false", "off", "no", "0"])).then_some(is_on)
 }
 
-/// The refusal of a line, without its text.
+/// Returns an error for `line` that does not quote its text.
 pub(in crate::survive) fn refuse(line: Line<'_>, expected: Words) -> Refusal {
     refuse_line(line.number, expected, words!("something else"))
 }

@@ -1,14 +1,14 @@
-//! A file's text without the marks of terminals and editors, and its numbered lines.
+//! Removes terminal and editor artefacts from input text, and splits it into numbered lines.
 
 use crate::scenario::{Found, Refusal, Words, clipped, words};
 use std::borrow::Cow;
 
-/// A part of a line, with the line's number.
+/// A line of input, or a part of one, with its line number.
 #[derive(Clone, Copy)]
 pub(in crate::survive) struct Line<'a> {
     /// The number of the line, from 1.
     pub number: usize,
-    /// The part that is being read.
+    /// The text of the line, or the part of it that is being parsed.
     pub text: &'a str,
 }
 
@@ -48,12 +48,12 @@ impl<'a> Line<'a> {
             .map(|at| &self.text[..at])
     }
 
-    /// The refusal of a setting that no answer can leave out.
+    /// Returns the error for a setting that is not modelled and cannot safely be ignored.
     pub fn refuse_setting(self) -> Refusal {
         self.refuse(words!("a setting that Quorate can model"))
     }
 
-    /// Reads `digits`, a part of this line.
+    /// Parses `digits`, which is a part of this line, as an unsigned integer.
     pub fn whole_number(self, digits: &str) -> Result<u64, Refusal> {
         let refuse = |_| self.refuse(words!("set to a whole number"));
         digits.trim().parse().map_err(refuse)
@@ -65,12 +65,12 @@ pub(in crate::survive) fn is_filter(program: &str) -> bool {
     ["grep", "egrep", "fgrep", "rg", "head", "tail", "sed", "awk", "jq", "yq"].contains(&program)
 }
 
-/// The refusal of the line with this number.
+/// Returns an error that refers to the given line number.
 pub(in crate::survive) fn refuse_line(number: usize, expected: Words, found: Words) -> Refusal {
     Refusal { path: format!("line {number}"), expected, found: Found::Value(found) }
 }
 
-/// A piece of the file, as it is shown in a sentence.
+/// Shortens an excerpt of the input and puts it in backticks, for use in a message.
 pub(in crate::survive) fn quoted(text: &str) -> Words {
     Words::each(|_| format!("`{}`", clipped(text)))
 }
@@ -86,17 +86,17 @@ pub(in crate::survive) fn line_at(text: &str, offset: usize) -> usize {
     1 + text.bytes().take(offset).filter(|&byte| byte == b'\n').count()
 }
 
-/// A part that begins at `offset`, after as many empty lines as keep its lines' numbers.
+/// Prepends blank lines to `part`, which starts at `offset` in `text`, so that its line numbers are preserved.
 pub(in crate::survive) fn in_place(text: &str, offset: usize, part: &str) -> String {
     "\n".repeat(line_at(text, offset) - 1) + part
 }
 
-/// Whether a character has no width: a byte order mark, a soft hyphen or a mark of direction.
+/// Returns whether a character has zero width, such as a byte order mark, a soft hyphen or a directional mark.
 pub(in crate::survive) fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
 }
 
-/// The text without colour codes and invisible characters, with plain spaces and line feeds. Lines keep their numbers.
+/// Removes colour codes and invisible characters, and normalises spaces and line endings. Line numbers are preserved.
 pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
     let is_odd_space = |c: char| c.is_whitespace() && !c.is_ascii();
     let is_dropped = |c: char| is_invisible(c) || matches!(c, '\0' | '\x1a');
@@ -121,12 +121,13 @@ pub(in crate::survive) fn plain(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// Whether a line feed follows a carriage return. A terminal within a terminal puts a second return between them.
+/// Returns whether the characters after a carriage return end the line. Nested terminals add a second carriage
+/// return before the line feed.
 fn ends_line(mut rest: impl Iterator<Item = char>) -> bool {
     matches!((rest.next(), rest.next()), (Some('\n'), _) | (Some('\r'), Some('\n')))
 }
 
-/// The refusal of the file as a whole.
+/// Returns an error about the whole file instead of one line.
 pub(in crate::survive) fn whole(expected: Words, found: Words) -> Refusal {
     Refusal { path: String::new(), expected, found: Found::Value(found) }
 }

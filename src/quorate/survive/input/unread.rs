@@ -9,7 +9,8 @@ use crate::survive::model::facts::{CHANGE, OTHER_SYSTEM, UNREAD};
 /// The maximum number of line ranges that are reported separately.
 const RANGES_MAX: usize = 20;
 
-/// Longer runs of lines that start with `#` are comments, not commands at a root prompt.
+/// The maximum number of consecutive lines starting with `#` that may be commands at a root prompt. A longer block
+/// is a comment.
 const ROOT_COMMANDS_MAX: usize = 3;
 
 /// The starts of lines that `ssh`, `kubectl` and database clients print around a session.
@@ -148,7 +149,7 @@ fn is_decoration(line: Line<'_>) -> bool {
         || !text.contains(char::is_alphanumeric) && !matches!(text, "..." | "…" | "[...]")
 }
 
-/// Whether an unread line cannot be a setting, the state of a member or an error.
+/// Returns whether an unrecognised line can be ignored because it cannot be a setting, a member's state or an error.
 pub(in crate::survive) fn is_harmless(text: &str) -> bool {
     let is_session = matches!(
         text.split_whitespace().collect::<Vec<_>>()[..],

@@ -4,9 +4,9 @@ use super::source::Line;
 use super::unread::is_prose;
 
 const WIDTH_MIN: usize = 40;
-/// Narrower terminals are rare, so they are only inferred from [`WRAPS_MIN`] lines.
+/// Terminals narrower than this are rare, so they are only inferred from at least [`WRAPPED_LINES_MIN`] wrapped lines.
 const USUAL_WIDTH_MIN: usize = 60;
-/// From this number of full-width lines in a file on, their equal length is not considered a coincidence.
+/// If a file has at least this many full-width lines, their equal length is not considered a coincidence.
 pub(in crate::survive) const WRAPS_MIN: usize = 3;
 
 /// The white space that replaces a continuation, so that later lines keep their numbers. It differs from any blank
@@ -44,7 +44,8 @@ pub(super) fn continuations(lines: &[&str]) -> Vec<usize> {
     if width < USUAL_WIDTH_MIN && found.len() < WRAPS_MIN { Vec::new() } else { found }
 }
 
-/// Appends each of these lines to the previous one, or omits it if it is in `dropped`. Both lists must be ascending.
+/// Appends each line in `numbers` to the previous line, or omits it if it is also in `dropped`. Both lists must be
+/// sorted.
 pub(in crate::survive) fn join(text: &str, numbers: &[usize], dropped: &[usize]) -> String {
     let (mut lines, mut first) = (Vec::<String>::new(), 0);
     for (index, line) in text.lines().enumerate() {

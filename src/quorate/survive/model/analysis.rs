@@ -1,7 +1,8 @@
 //! Combines a system's rule with the cluster's assumptions.
 //!
-//! The rule gives the result if all assumptions hold. The same question is then put to the other clusters that the input
-//! could describe. If they disagree, the result depends on the facts in which they differ.
+//! The rule gives the result if all assumptions hold. The same failures are then evaluated for the other clusters
+//! that the input could describe. If the results differ, the answer depends on the facts that distinguish those
+//! clusters.
 
 use super::durability::{Durability, Risk};
 use super::facts::{Assumed, Doubts, Scope};
@@ -10,30 +11,31 @@ use super::rule::Rule;
 use super::{Answer, Cluster, Outcome, Step, phrases};
 use crate::scenario::{Refusal, Words, words};
 
-/// The number of alternative clusters above which further facts are no longer tried in combination with others.
+/// Limits how many alternative clusters are built by combining false assumptions. Beyond this number, each further
+/// assumption is only varied on its own.
 const COMBINED_MAX: usize = 96;
 
-/// Something that the results assume.
+/// An assumption on which the results are based.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Assumption {
-    /// Its entry in [`Cluster::assumptions`]. `None` if it follows from the nodes and options.
+    /// The entry in [`Cluster::assumptions`], or `None` if the assumption follows from the nodes and options.
     pub id: Option<String>,
-    /// What is assumed.
+    /// A sentence that states the assumption.
     pub text: Words,
 }
 
-/// A cluster that the input could also describe.
+/// A cluster that the imported input could also describe, if some of the import's assumptions are false.
 struct Alternative {
-    /// The assumptions that do not hold in it.
+    /// The assumptions that are false for this cluster.
     differs: Doubts,
     cluster: Cluster,
     rule: Box<dyn Rule>,
 }
 
-/// The result for one sequence of failures.
+/// A cluster's availability after one sequence of failures, with an explanation and the assumptions that it depends on.
 pub(in crate::survive) struct Assessment {
-    /// The result if all assumptions hold.
+    /// The result of the system's availability rule, if all assumptions about the cluster hold.
     pub finding: Finding,
     pub outcome: Outcome,
     pub verdict: Words,
@@ -46,12 +48,14 @@ pub(in crate::survive) struct Assessment {
 
 pub(in crate::survive) struct Analysis<'a> {
     pub cluster: &'a Cluster,
-    /// The rule if all assumptions hold.
+    /// The system's availability rule for this cluster, if all assumptions about the cluster hold.
     pub rule: Box<dyn Rule>,
     assumed: Vec<Assumed<'a>>,
-    /// Each alternative comes after those that differ in a subset of its assumptions.
+    /// The other clusters that the input could describe. Each comes after those whose false assumptions are a
+    /// subset of its own.
     alternatives: Vec<Alternative>,
-    /// The rule if the members that count as down are only stale. They then allow failovers that can lose writes.
+    /// The availability rule for the case that members marked as down are running but stale. Such members can
+    /// enable failovers that lose writes.
     revived: Option<Box<dyn Rule>>,
 }
 
@@ -107,13 +111,14 @@ impl<'a> Analysis<'a> {
         notes
     }
 
-    /// What every answer must mention, even if it changes no result.
+    /// Returns the warnings that are shown with every result, even if they do not affect it.
     pub fn warnings(&self) -> Vec<Words> {
         let stated = self.assumed.iter().filter(|own| own.fact.is_always_shown);
         stated.map(Assumed::text).chain(self.rule.warnings(self.cluster)).collect()
     }
 
-    /// The assumptions with a matching scope, and those that make an alternative disagree.
+    /// Returns the assumptions that could change a result: those whose affected results satisfy `applies`, and
+    /// those that are false in an alternative cluster for which `disagrees` returns true.
     fn blame(&self, applies: &dyn Fn(Scope) -> bool, disagrees: &dyn Fn(&Alternative) -> bool) -> Doubts {
         let scoped = self.assumed.iter().enumerate().filter(|(_, own)| applies(own.fact.scope));
         let mut doubts = scoped.fold(0, |all, (index, _)| all | 1 << index);
@@ -143,7 +148,7 @@ impl<'a> Analysis<'a> {
         self.blame(&|scope| !matches!(scope, Scope::Nothing | Scope::Data), &|_| true) != 0
     }
 
-    /// The assumptions on which it depends that the last step loses no acknowledged write.
+    /// Returns the assumptions that must hold for the last step to lose no acknowledged write.
     pub fn data_doubts(&self, steps: &[Step]) -> Doubts {
         let is_safe = |cluster: &Cluster, rule: &dyn Rule| Risk::of(cluster, rule, steps) == Risk::Safe;
         if self.assumed.is_empty() || steps.is_empty() || !is_safe(self.cluster, self.rule.as_ref()) {
@@ -157,7 +162,7 @@ impl<'a> Analysis<'a> {
         self.assumed.iter().enumerate().filter(move |(index, _)| doubts >> index & 1 == 1).map(|(_, own)| own)
     }
 
-    /// The names of these facts.
+    /// Lists the names of the given assumptions as text.
     pub fn names(&self, doubts: Doubts) -> Words {
         phrases::all_of(self.among(doubts).map(|own| (own.fact.name)(own.subject)).collect())
     }
@@ -166,7 +171,8 @@ impl<'a> Analysis<'a> {
         self.among(doubts).map(|own| own.id.into()).collect()
     }
 
-    /// The footnote for verdicts that depend on these facts, with the command that settles most of them.
+    /// Returns the footnote for verdicts that depend on the given assumptions. It names the command whose output
+    /// resolves most of them.
     pub fn unless(&self, doubts: Doubts) -> Option<Words> {
         let settled = |command: &str| {
             self.among(doubts).filter(|own| !command.is_empty() && own.fact.command == command).count()
@@ -202,12 +208,13 @@ impl<'a> Analysis<'a> {
         Assessment { finding, outcome, verdict, likely, why, doubts: doubts | self.data_doubts(steps) }
     }
 
-    /// The rule that decides what the last step does to acknowledged writes.
+    /// Returns the rule that determines how the last failure step affects acknowledged writes.
     pub fn data_rule(&self, steps: &[Step]) -> &dyn Rule {
         self.revived.as_ref().filter(|own| own.sole_holders(steps).is_some()).unwrap_or(&self.rule).as_ref()
     }
 
-    /// The effect on acknowledged writes at the start, and after each step. A write that is lost stays lost.
+    /// Returns the durability of acknowledged writes at the start and after each failure step. A lost write remains
+    /// lost in all later steps.
     pub fn durability_after_each(&self, steps: &[Step]) -> Vec<Durability> {
         let (mut all, mut doubts) = (Vec::<Durability>::new(), 0);
         for steps in (0..=steps.len()).map(|count| &steps[..count]) {
@@ -232,7 +239,7 @@ impl<'a> Analysis<'a> {
     }
 }
 
-/// Refers to the footnote of [`Analysis::unless`].
+/// Appends an asterisk, which refers to [`ClusterAnalysis::assumption_footnote`].
 fn starred(verdict: &Words) -> Words {
     Words::each(|lang| format!("{}*", verdict.get(lang)))
 }

@@ -1,4 +1,5 @@
-//! Refuses clusters that the system would not run, or whose answer would rest on something that is not modelled.
+//! Validates a cluster. It is rejected if the real system would not run it, or if the results would depend on
+//! something that is not modelled.
 
 use super::document::{DELAY_MAX, PRIORITY_MAX};
 use super::rule::Rule;
@@ -7,32 +8,31 @@ use crate::scenario::{Found, Place, Refusal, Words, clipped, words};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The refusal of a value at a path of the cluster's document.
+/// Returns an error for the value at `path` in the cluster file.
 pub(in crate::survive) fn refusal(path: &str, found: impl Into<Value>, expected: Words) -> Refusal {
     Place::named(path, &found.into()).refuse(expected)
 }
 
-/// The refusal of a cluster that lacks a field.
 pub(in crate::survive) fn missing(path: String, expected: Words) -> Refusal {
     Refusal { path, expected, found: Found::Nothing }
 }
 
-/// The refusal of the list of nodes as a whole.
+/// Returns an error about the `nodes` list as a whole.
 pub(in crate::survive) fn wrong_nodes(expected: Words, count: usize) -> Refusal {
     Refusal { path: "nodes".into(), expected, found: Found::Value(words!("a list with {count}", count)) }
 }
 
 impl Cluster {
-    /// Checks a cluster that was made or changed in code.
+    /// Validates a cluster that was built or modified in code.
     ///
     /// # Errors
-    /// If a name is used twice, a limit is exceeded, or a field or an option is one that the system lacks or that is
-    /// not modelled. The path is that in [`Cluster::to_value`].
+    /// If a name is duplicated, a limit is exceeded, or a field or option is unknown to the system or not modelled.
+    /// The error's path refers to the output of [`Cluster::to_value`].
     pub fn check(&self) -> Result<(), Refusal> {
         self.checked_rule().map(drop)
     }
 
-    /// The rule of the cluster, if it passes [`Cluster::check`].
+    /// Validates the cluster like [`Cluster::check`], and builds its availability rule.
     pub(in crate::survive) fn checked_rule(&self) -> Result<Box<dyn Rule>, Refusal> {
         let (system, most) = (self.system.name(), self.system.nodes_max());
         if !(1..=most).contains(&self.nodes.len()) {
@@ -59,7 +59,7 @@ impl Cluster {
         self.rule()
     }
 
-    /// The rule of a cluster that is known to pass the checks common to all systems.
+    /// Builds the availability rule for a cluster that has already passed the checks common to all systems.
     pub(in crate::survive) fn rule(&self) -> Result<Box<dyn Rule>, Refusal> {
         (self.system.profile().rule)(self)
     }
@@ -73,7 +73,7 @@ impl Cluster {
                 let expected = words!("a name that no other site has");
                 return Err(refusal(&format!("sites[{index}]"), name.as_str(), expected));
             }
-            // A slip of the pen must not make a site of its own, which would improve the answer.
+            // A typo must not create a separate site, which would improve the result.
             let is_alike = |other: &&String| other.trim().to_lowercase() == name.trim().to_lowercase();
             if let Some(other) = self.sites[..index].iter().find(is_alike) {
                 let expected = words!("spelled exactly like the site “{other}”, or a different name", other);
@@ -114,7 +114,7 @@ impl Cluster {
             }
             Some(_) | None => Ok(()),
         };
-        // MongoDB has no weights, but writes a member that does not vote as one with 0 votes.
+        // MongoDB has no weights, but represents a non-voting member as a member with 0 votes.
         let is_weighted = node.votes.get() != 1 && self.system.profile().voters_max.is_none();
         lacks(Attribute::Votes, "votes", is_weighted.then(|| node.votes.to_json()))?;
         lacks(Attribute::Arbiter, "arbiter", node.arbiter.then_some(Value::Bool(true)))?;
@@ -177,7 +177,7 @@ impl Cluster {
 }
 
 pub(super) fn check_name(name: &str, path: impl FnOnce() -> String) -> Result<(), Refusal> {
-    // The marks that reverse the direction of a line would let a name disguise the verdict beside it.
+    // Unicode characters that reverse the text direction would let a name disguise the verdict next to it.
     let is_hidden =
         |c: char| c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     if name.trim().is_empty() || name.chars().count() > NAME_MAX || name.contains(is_hidden) {

@@ -1,11 +1,11 @@
-//! A real cluster: its system, its nodes and the sites at which they stand.
+//! The description of a real cluster: its system, nodes and sites.
 
 use super::partitions::Partition;
 use crate::model::Span;
 use crate::quorum::Stake;
 use serde_json::{Map, Value};
 
-/// A system whose quorum rule is known.
+/// A real distributed system whose quorum rule Quorate models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum System {
@@ -13,7 +13,7 @@ pub enum System {
     Etcd,
     /// ZooKeeper.
     ZooKeeper,
-    /// A replica set of MongoDB.
+    /// A MongoDB replica set.
     MongoDb,
     /// Galera, as in MariaDB and Percona XtraDB Cluster.
     Galera,
@@ -23,11 +23,11 @@ pub enum System {
     Cassandra,
     /// CometBFT.
     CometBft,
-    /// The servers of Consul, with its autopilot.
+    /// Consul servers, with autopilot.
     Consul,
-    /// The controllers of Kafka.
+    /// Kafka's KRaft controller quorum.
     KRaft,
-    /// ScyllaDB, which has Cassandra's rule.
+    /// ScyllaDB, which uses the same quorum rule as Cassandra.
     ScyllaDb,
     /// Redis or Valkey with Sentinel. The sentinels are arbiters.
     Redis,
@@ -43,30 +43,31 @@ pub enum System {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Member {
-    /// Its name, which no other node and no site has.
+    /// The node's name, which must be unique among nodes and sites.
     pub name: String,
     /// The index of its site in [`Cluster::sites`], if it has one. For Cassandra, a site is a data centre.
     pub site: Option<usize>,
-    /// Its votes, weight or voting power.
+    /// The node's votes, weight or voting power.
     pub votes: Stake,
     /// Whether it votes without holding data: an arbiter, `garbd`, a quorum device or a sentinel.
     pub arbiter: bool,
     /// Whether it holds data without voting: a learner or an observer.
     pub learner: bool,
-    /// Whether it runs. In some systems, such as etcd, a voter that was added and never started counts all the same.
+    /// Whether the node is running. Some systems, such as etcd, count a voter towards the quorum size even if it
+    /// was never started.
     pub started: bool,
-    /// Whether it had joined the cluster before it stopped. This matters only if `started` is false.
+    /// Whether the node had joined the cluster before it stopped. This matters only if `started` is false.
     pub(in crate::survive) down: bool,
-    /// The priority as a candidate: the highest is preferred, and a member with 0 never becomes primary.
+    /// The election priority. The highest is preferred, and a member with priority 0 never becomes primary.
     pub priority: f64,
-    /// ZooKeeper's group.
+    /// The node's ZooKeeper quorum group.
     pub group: Option<u64>,
-    /// Cassandra's rack; empty if it has none.
+    /// The node's Cassandra rack, or an empty string if it has none.
     pub rack: String,
-    /// corosync's node id; by default its number in the list, from 1.
+    /// The corosync node ID. It defaults to the node's 1-based position in the list.
     pub id: Option<u64>,
-    /// The machine that it shares with other nodes: a name that they all use, or the name of one of them. Empty if the
-    /// node has its own machine.
+    /// The machine that this node shares with others. It is either a name that they all use or the name of one of
+    /// the nodes, and is empty if the node has its own machine.
     pub host: String,
     /// Whether it is currently a synchronous standby.
     pub sync: bool,
@@ -76,31 +77,31 @@ pub struct Member {
     pub lag: u64,
 }
 
-/// The time that a message takes between two sites. It changes runs, and not the table.
+/// The network latency between two sites. It affects simulated runs, but not the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Latency {
     /// The indices of the sites.
     pub between: [usize; 2],
-    /// The time in one direction.
+    /// The one-way delay.
     pub delay: Span,
 }
 
-/// A cluster, as its operator describes it.
+/// A real cluster, as described by its operator.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Cluster {
-    /// The heading of its table; empty if it has none.
+    /// The title of the cluster's failure table, which may be empty.
     pub title: String,
-    /// The system that it runs.
+    /// The software that the cluster runs.
     pub system: System,
-    /// Its nodes.
+    /// The cluster's members.
     pub nodes: Vec<Member>,
     /// The names of the sites. A site may be empty.
     pub sites: Vec<String>,
     /// The latencies between sites.
     pub latencies: Vec<Latency>,
-    /// The system's own settings, under their own names.
+    /// System-specific settings, with the names that the system uses.
     pub options: Map<String, Value>,
     /// The IDs of facts that are assumed rather than known. A result that one of them could change is
     /// [`Answer::Depends`](super::Answer::Depends).
@@ -110,7 +111,7 @@ pub struct Cluster {
 }
 
 impl Member {
-    /// A node with one vote and without a site.
+    /// Creates a running node with one vote and no site.
     #[must_use]
     pub fn new(name: impl Into<String>) -> Self {
         Self {
@@ -134,7 +135,7 @@ impl Member {
 }
 
 impl Cluster {
-    /// A cluster without sites and options.
+    /// Creates a cluster with no sites or options.
     #[must_use]
     pub fn new(system: System, nodes: Vec<Member>) -> Self {
         Self {

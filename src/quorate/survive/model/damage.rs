@@ -1,19 +1,19 @@
-//! What is down and what is cut, and the votes that are left.
+//! Tracks the failed nodes, sites and links, and the votes that remain.
 //!
-//! Votes are summed by site beforehand, so that a case costs as much as it has losses and not as much as the cluster
-//! has nodes. A thousand validators have half a million pairs.
+//! Votes are summed per site in advance, so that evaluating a case takes time proportional to its failures instead
+//! of the cluster size. This matters because a thousand validators form half a million pairs.
 
 use super::{Cluster, Loss, Member, SITES_MAX, Step};
 
-/// The place of the nodes without a site. It is never lost or cut off.
+/// The index of the pseudo-site for nodes without a site. It never fails and is never cut off.
 pub(in crate::survive) const NOWHERE: usize = SITES_MAX;
-/// The number of places: the sites, and [`NOWHERE`].
+/// The number of possible site indices, including [`NO_SITE`].
 pub(in crate::survive) const PLACES: usize = SITES_MAX + 1;
 
-/// A set of places, with a bit for each.
+/// A set of sites, with one bit per site index.
 pub(in crate::survive) type Places = u32;
 
-/// The places of a set, in order.
+/// Iterates over the site indices in a mask, in ascending order.
 pub(in crate::survive) fn each(mut places: Places) -> impl Iterator<Item = usize> + Clone {
     std::iter::from_fn(move || {
         let place = (places != 0).then(|| places.trailing_zeros() as usize)?;
@@ -22,27 +22,27 @@ pub(in crate::survive) fn each(mut places: Places) -> impl Iterator<Item = usize
     })
 }
 
-/// The places of a set that pass a test.
+/// Returns the sites in a mask that satisfy `test`.
 pub(in crate::survive) fn such(places: Places, test: impl Fn(usize) -> bool) -> Places {
     each(places).filter(|place| test(*place)).fold(0, |all, place| all | 1 << place)
 }
 
 impl Member {
-    /// Its site, or [`NOWHERE`].
+    /// Returns the node's site index, or [`NO_SITE`].
     pub(in crate::survive) fn place(&self) -> usize {
         self.site.unwrap_or(NOWHERE)
     }
 }
 
-/// All losses so far.
+/// The accumulated effect of a sequence of failure steps.
 #[derive(Clone, Default)]
 pub(in crate::survive) struct Damage {
-    /// The nodes that were lost by name, in order.
+    /// The sorted indices of the nodes that failed individually, as opposed to with their site.
     pub nodes: Vec<usize>,
     pub sites: Places,
     /// The nodes that have lost all their links.
     pub isolated: Vec<usize>,
-    /// For each place, those that it does not reach.
+    /// For each site, the sites that it cannot reach directly.
     cut: [Places; PLACES],
 }
 
@@ -75,22 +75,22 @@ impl Damage {
         Self { nodes: Vec::new(), sites: 0, ..self.clone() }
     }
 
-    /// Whether a node at this place has been lost.
+    /// Returns whether the node or its site has failed.
     pub fn has(&self, node: usize, place: usize) -> bool {
         self.sites >> place & 1 == 1 || self.nodes.binary_search(&node).is_ok()
     }
 
-    /// The places that a place reaches directly, itself included.
+    /// Returns the sites that the given site reaches directly, including itself.
     pub const fn reach(&self, place: usize) -> Places {
         !self.cut[place] & ((1 << PLACES) - 1)
     }
 
-    /// The places that a place reaches directly, or through one of `relays`.
+    /// Returns `from` together with the sites in `relays` that are directly reachable from it.
     pub fn reach_through(&self, from: Places, relays: Places) -> Places {
         each(from).fold(from, |reached, place| reached | self.reach(place) & relays)
     }
 
-    /// The part of `live` that is connected to a place, over any number of hops.
+    /// Returns the sites in `live` that are connected to the given site over any number of hops.
     pub fn component(&self, place: usize, live: Places) -> Places {
         let mut reached = self.reach(place) & live;
         while reached != live {
@@ -103,7 +103,7 @@ impl Damage {
         reached
     }
 
-    /// The connected parts of `live`.
+    /// Returns the connected components of `live`.
     pub fn components(&self, live: Places) -> impl Iterator<Item = Places> + Clone {
         let mut rest = live;
         std::iter::from_fn(move || {
@@ -113,27 +113,27 @@ impl Damage {
         })
     }
 
-    /// One of `places` for each different view of the network: those that reach everything see the same.
+    /// Returns the given sites, but only one of those that have no cut links, because they all see the same network.
     pub fn viewpoints(&self, places: Places) -> impl Iterator<Item = usize> + Clone {
         let whole = each(places).find(|place| self.cut[*place] == 0);
         each(places).filter(move |place| self.cut[*place] != 0 || Some(*place) == whole)
     }
 }
 
-/// A number for each node, such as its votes.
+/// A weight for each node, such as its votes, with precomputed sums per site.
 pub(in crate::survive) struct Weights {
-    /// The place and the weight of each node; 0 if it is not running.
+    /// The site index and weight of each node. The weight is 0 if the node is not running.
     nodes: Vec<(usize, u128)>,
     whole: Left,
-    /// The sum over all nodes, started or not.
+    /// The total weight of all nodes, including those that are not running.
     pub total: u128,
 }
 
-/// The weight that is up at each place.
+/// The total weight of the running nodes at each site.
 #[derive(Clone, Copy, Default)]
 pub(in crate::survive) struct Left {
     weights: [u128; PLACES],
-    /// The places at which any is up.
+    /// The sites that have any surviving weight.
     pub places: Places,
 }
 
@@ -149,7 +149,7 @@ impl Weights {
         Self { nodes, whole, total: cluster.nodes.iter().map(&weight).sum() }
     }
 
-    /// A weight of 1 for the nodes that pass a test.
+    /// Gives weight 1 to the nodes that satisfy `test`, and 0 to the others.
     pub fn count(cluster: &Cluster, test: impl Fn(&Member) -> bool) -> Self {
         Self::new(cluster, |node| test(node).into())
     }
@@ -166,14 +166,14 @@ impl Weights {
         left
     }
 
-    /// The started nodes that have any weight, the heaviest first.
+    /// Returns the running nodes with nonzero weight, heaviest first.
     pub fn heaviest(&self) -> Vec<usize> {
         let mut nodes: Vec<usize> = (0..self.nodes.len()).filter(|node| self.nodes[*node].1 > 0).collect();
         nodes.sort_by_key(|node| u128::MAX - self.nodes[*node].1);
         nodes
     }
 
-    /// The fewest running nodes without which less than `need` is left.
+    /// Returns a smallest set of running nodes whose failure leaves a weight below `need`.
     pub fn breaking(&self, need: u128) -> Vec<usize> {
         let mut left = self.whole.all();
         let is_needed = |node: &usize| {
@@ -184,19 +184,19 @@ impl Weights {
         self.heaviest().into_iter().take_while(is_needed).collect()
     }
 
-    /// The weight of a node that was started.
+    /// Returns a node's weight, or 0 if it is not running.
     pub fn of(&self, node: usize) -> u128 {
         self.nodes[node].1
     }
 }
 
 impl Left {
-    /// The weight that is up at these places.
+    /// Returns the surviving weight at the given sites.
     pub fn sum(&self, places: Places) -> u128 {
         each(places & self.places).map(|place| self.weights[place]).sum()
     }
 
-    /// The weight that is up anywhere.
+    /// Returns the surviving weight at all sites.
     pub fn all(&self) -> u128 {
         self.sum(self.places)
     }

@@ -1,4 +1,4 @@
-//! Reads and writes the document that describes a cluster.
+//! Parses and serialises the JSON cluster file.
 
 use super::facts::ASSUMPTIONS_MAX;
 use super::partitions::{PARTITIONS_MAX, Partition};
@@ -25,22 +25,22 @@ const NODE_FIELDS: &[&str] = &[
     "rack", "id", "host", "sync", "nosync", "lag",
 ];
 pub(in crate::survive) const DELAY_MAX: Span = Span::ms(10_000);
-/// MongoDB's own limit.
+/// The highest member priority that MongoDB accepts.
 pub(in crate::survive) const PRIORITY_MAX: f64 = 1_000.0;
 
 impl Cluster {
-    /// Reads a cluster document.
+    /// Parses a cluster file.
     ///
     /// # Errors
-    /// If the text is not JSON, or as [`Cluster::from_value`].
+    /// If the text is not JSON, or [`Cluster::from_value`] fails.
     pub fn from_json(text: &str) -> Result<Self, Refusal> {
         Self::from_value(&parse(text)?)
     }
 
-    /// Reads a cluster document that has been parsed.
+    /// Builds a cluster from the parsed JSON of a cluster file.
     ///
     /// # Errors
-    /// If a field is unknown or wrong, or as [`Cluster::check`].
+    /// If a field is unknown or invalid, or [`Cluster::check`] fails.
     pub fn from_value(value: &Value) -> Result<Self, Refusal> {
         let fields = Place::root(value).fields(FIELDS)?;
         fields.get("version").as_ref().map(version).transpose()?;
@@ -70,7 +70,7 @@ impl Cluster {
         cluster.check().map(|()| cluster)
     }
 
-    /// The document of the cluster, without the fields that have their default.
+    /// Serialises the cluster to JSON, omitting fields that have their default values.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_value(node)).collect();
@@ -97,7 +97,7 @@ impl Cluster {
         document
     }
 
-    /// The document laid out for a file, with a line for each node and its name first.
+    /// Formats the cluster file with one line per node, starting with the node's name.
     #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
     pub(crate) fn to_text(&self) -> String {
         let line = |value: &Value| {
@@ -149,7 +149,7 @@ pub(super) fn set_unless_empty(object: &mut Value, name: &str, value: Value) {
     }
 }
 
-/// A number, without a fraction if it is whole.
+/// Converts a number to JSON, as an integer if it has no fractional part.
 fn number(number: f64) -> Value {
     if number.fract() == 0.0 { json!(number as i64) } else { json!(number) }
 }
@@ -163,7 +163,7 @@ fn system(place: &Place<'_>) -> Result<System, Refusal> {
     Ok(systems[found.map_or_else(|| place.choice(&names), Ok)?])
 }
 
-/// Reads a node. Its site is added to the `sites`, unless the document has listed them.
+/// Parses a node. A new site is added to `sites`, unless the file lists its sites explicitly.
 fn member(fields: &Fields<'_>, sites: &mut Vec<String>, are_listed: bool) -> Result<Member, Refusal> {
     let flag = |name| fields.get(name).map(|place| place.flag()).transpose();
     let id = |name| fields.get(name).map(|place| whole(&place, u64::MAX.into())).transpose();
@@ -203,14 +203,14 @@ fn repeated(other: &str) -> crate::scenario::Words {
     words!("omitted, because it is another name for `{other}`", other)
 }
 
-/// Reads a whole number, which may be written as a text.
+/// Reads a non-negative integer, which may be written as a JSON string.
 pub(in crate::survive) fn whole(place: &Place<'_>, most: u128) -> Result<u128, Refusal> {
     let read = place.value().and_then(Stake::from_json).map(Stake::get);
     read.filter(|number| *number <= most)
         .ok_or_else(|| place.refuse(words!("a whole number from 0 to {most}", most)))
 }
 
-/// Reads a flag, also in the form that configuration files have.
+/// Parses a Boolean, which may also be written as 0 or 1, as in configuration files.
 pub(in crate::survive) fn switch(place: &Place<'_>) -> Result<bool, Refusal> {
     whole(place, 1).map(|number| number == 1).or_else(|_| place.flag())
 }
@@ -226,7 +226,7 @@ fn latency(place: &Place<'_>, sites: &[String]) -> Result<Latency, Refusal> {
     Ok(Latency { between, delay: fields.need("delay").span(Span(0), DELAY_MAX)? })
 }
 
-/// Gives the options their usual names and forms. The system's rule judges their values.
+/// Parses the options, and normalises their names and spelling. The system's rule validates their values.
 pub(super) fn options(place: &Place<'_>, system: System) -> Result<Map<String, Value>, Refusal> {
     let given = place.value().and_then(Value::as_object);
     let given = given.ok_or_else(|| place.refuse(words!("an object")))?;

@@ -1,7 +1,9 @@
-//! Whether data survives: an acknowledged write is lost when the cluster goes on without all nodes that have it.
+//! Determines whether acknowledged writes survive. A write is lost if the cluster stays available without any of
+//! the nodes that store it.
 //!
-//! A write is taken to be only on those nodes that must hold it before it is acknowledged. A cluster that stops loses
-//! nothing by itself; there the answer depends on whether an operator forces a survivor.
+//! The analysis assumes that a write is only on the nodes that must store it before it is acknowledged. A cluster
+//! that stops loses nothing by itself. In that case, the result depends on whether an operator forces the survivors
+//! to continue.
 
 use super::finding::Verdict;
 use super::profile::Service;
@@ -10,7 +12,8 @@ use super::{Answer, Cluster, Step, System, phrases};
 use crate::scenario::{Words, words};
 use serde_json::Value;
 
-/// Settings that protect acknowledged writes. The table is recomputed to find what they fix and what they make worse.
+/// Suggested settings that protect acknowledged writes. The failure table is recomputed with them to find what they
+/// fix and what they make worse.
 pub(in crate::survive) struct Remedy {
     pub options: Vec<(&'static str, Value)>,
     /// How the settings work, in whole sentences.
@@ -24,20 +27,20 @@ impl Remedy {
     }
 }
 
-/// What becomes of acknowledged writes in one case.
+/// Whether acknowledged writes survive a sequence of failures.
 #[derive(Clone)]
 pub(in crate::survive) struct Durability {
     pub loses: Answer,
-    /// The answer in a few words; empty for a system without data.
+    /// A short description of the result. It is empty for a system that stores no data.
     pub verdict: Words,
-    /// The same if all assumptions hold.
+    /// The short description of the data loss risk, if all assumptions about the cluster hold.
     pub likely: Words,
-    /// How a write is lost; empty if none is.
+    /// How a write can be lost. It is empty if no write can be.
     pub why: Words,
 }
 
 impl Durability {
-    /// The effect of the last step.
+    /// Determines whether the last of the `steps` can lose acknowledged writes.
     pub fn in_last(cluster: &Cluster, rule: &dyn Rule, steps: &[Step]) -> Self {
         let (none, recovery) = (Words::default(), || recovery_risk(cluster.system));
         let (loses, verdict, why) = match Risk::of(cluster, rule, steps) {
@@ -60,8 +63,8 @@ impl Durability {
     }
 }
 
-/// What a forced recovery risks. The procedure depends on the version and the state of the survivors, so it is left to
-/// the system's own guide.
+/// Describes the risks of a forced recovery. It refers to the system's own guide for the procedure, which depends
+/// on the version and on the state of the survivors.
 pub(in crate::survive) fn recovery_risk(system: System) -> Words {
     let risk = match system.service() {
         Service::Writes => words!(
@@ -75,7 +78,8 @@ pub(in crate::survive) fn recovery_risk(system: System) -> Words {
     words!("{risk} See {guide}", risk, guide = system.profile().guide)
 }
 
-/// The risk that the last of some steps poses to acknowledged writes, from the worst to the best.
+/// The risk that the last step of a failure sequence poses to acknowledged writes. The variants are ordered from
+/// worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::survive) enum Risk {
     Loss,

@@ -1,4 +1,4 @@
-//! Changes to a cluster: another system, one more node, or sites for its nodes.
+//! Edits to a cluster: changing its system, adding a node and assigning sites.
 
 use super::check::refusal;
 use super::profile::{Arbiters, Service};
@@ -8,8 +8,8 @@ use crate::scenario::{Refusal, words};
 use serde_json::json;
 
 impl Cluster {
-    /// The same nodes and sites under another system, without the fields and options that it lacks, and with the
-    /// arbiters that it needs.
+    /// Returns the same nodes and sites for another system. Unsupported fields and options are removed, and
+    /// required arbiters are added.
     #[must_use]
     pub fn with_system(&self, system: System) -> Self {
         if system == self.system {
@@ -52,7 +52,8 @@ impl Cluster {
         cluster
     }
 
-    /// Adds the sentinels, the store or the controller if there is none, and starts what the system cannot be without.
+    /// Adds the sentinels, configuration store or controller if the cluster has none, and marks indispensable nodes
+    /// as running.
     pub(in crate::survive) fn complete_failover(&mut self) {
         let (stem, count) = match self.system.profile().arbiters {
             Arbiters::Controller(name) => (name, 1),
@@ -71,9 +72,10 @@ impl Cluster {
         }
     }
 
-    /// The cluster with one more node, the last, which is named like its neighbours at that site.
+    /// Returns the cluster with a new node appended at `site`. Its name follows the pattern of the other nodes there.
     ///
-    /// It may fail [`Cluster::check`]: at a limit, or with options of corosync that need an even number of votes.
+    /// The result may fail [`Cluster::check`] if it exceeds a limit, or has corosync options that require an even
+    /// number of votes.
     #[must_use]
     pub fn add(&self, site: Option<usize>) -> Self {
         let is_plain = |node: &&Member| !node.arbiter;
@@ -91,7 +93,7 @@ impl Cluster {
         let voters = self.nodes.iter().filter(|node| node.weight() > 0).count();
         node.learner = self.system.profile().voters_max.is_some_and(|most| voters >= most);
         if self.system.service() == Service::Blocks {
-            // One unit of power would be nothing beside real stakes.
+            // Use the median, because a voting power of 1 would be negligible next to real stakes.
             let mut powers: Vec<Stake> = self.nodes.iter().map(|node| node.votes).collect();
             powers.sort_unstable();
             node.votes = powers.get(powers.len() / 2).map_or(node.votes, |median| node.votes.max(*median));
@@ -101,7 +103,7 @@ impl Cluster {
         cluster
     }
 
-    /// Puts nodes at a site, which is added if it is new: `east=db-1,db-2`.
+    /// Applies an assignment such as `east=db-1,db-2`, and creates the site if necessary.
     #[cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
     pub(crate) fn assign(&mut self, assignment: &str) -> Result<(), Refusal> {
         let refuse = |found: &str, expected| refusal("--site", found, expected);
@@ -123,7 +125,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// What the name of a new node has before its number.
+    /// Chooses the part of a new node's name that precedes its number.
     fn stem(&self, site: Option<usize>, neighbour: Option<&Member>) -> String {
         let stem = |node: &Member| node.name.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned();
         let numbered = |node: &Member| Some(stem(node)).filter(|stem| *stem != node.name);
@@ -138,7 +140,7 @@ impl Cluster {
         stem.map_or_else(|| "node-".into(), |stem| stem.chars().take(NAME_MAX - 4).collect())
     }
 
-    /// The first name of this stem and a number that no node, site or rack has.
+    /// Returns `stem` followed by the lowest number that makes the name unique among nodes, hosts, sites and racks.
     pub(in crate::survive) fn fresh_name(&self, stem: &str) -> String {
         let taken = || self.nodes.iter().flat_map(|node| [&node.name, &node.rack, &node.host]);
         let is_free = |name: &String| taken().chain(&self.sites).all(|own| own != name);
@@ -149,24 +151,22 @@ impl Cluster {
         self.nodes.iter().position(|node| node.name == name)
     }
 
-    /// The nodes at a site, or those without one.
+    /// Returns the nodes at `site`, or the nodes without a site for `None`.
     pub(in crate::survive) fn at(&self, site: Option<usize>) -> impl Iterator<Item = usize> {
         (0..self.nodes.len()).filter(move |node| self.nodes[*node].site == site)
     }
 
-    /// Whether any node with a vote runs.
     pub(in crate::survive) fn has_started(&self) -> bool {
         self.nodes.iter().any(|node| node.started && node.weight() > 0)
     }
 
-    /// corosync's id of a node.
     pub(in crate::survive) fn id_of(&self, node: usize) -> u64 {
         self.nodes[node].id.unwrap_or(node as u64 + 1)
     }
 }
 
 impl Member {
-    /// The votes that count: a learner has none.
+    /// Returns the node's votes, or 0 for a learner.
     pub(in crate::survive) const fn weight(&self) -> u128 {
         if self.learner { 0 } else { self.votes.get() }
     }

@@ -8,46 +8,50 @@ use super::{Cluster, Member, Step, phrases};
 use crate::scenario::{Place, Refusal, Words, words};
 use serde_json::Value;
 
-/// The maximum number of assumptions of a cluster. A set of them fits in [`Doubts`].
+/// The maximum number of assumptions for a cluster, so that any set of them fits in an [`AssumptionMask`].
 pub(in crate::survive) const ASSUMPTIONS_MAX: usize = Doubts::BITS as usize;
 
 /// A set of assumptions, with a bit for each.
 pub(in crate::survive) type Doubts = u64;
 
-/// The favourable results that a fact could overturn, where the rule cannot compute its effect.
+/// The favourable results that a false assumption could invalidate. It is used if the rule cannot compute the effect.
 #[derive(Clone, Copy)]
 pub(in crate::survive) enum Scope {
     Nothing,
-    /// That no acknowledged write is lost.
+    /// A false assumption could invalidate the conclusion that no acknowledged write is lost.
     Data,
-    /// That a new primary accepts writes.
+    /// A false assumption could invalidate the conclusion that a new primary accepts writes.
     Failovers,
-    /// That writes are accepted after steps that pass this test.
+    /// A false assumption could invalidate the conclusion that writes are accepted, after failure steps that
+    /// satisfy this predicate.
     When(fn(&Cluster, &[Step]) -> bool),
-    /// That writes are accepted, and that none is lost.
+    /// A false assumption could invalidate conclusions about both availability and durability.
     Everything,
 }
 
-/// A kind of assumption. Each function receives the subject, which may be empty.
+/// A kind of assumption. Each function receives the assumption's subject (the part of its ID after the colon),
+/// which may be empty.
 pub(in crate::survive) struct Fact {
     pub id: &'static str,
     /// A short noun phrase that can follow "depends on".
     pub name: fn(&str) -> Words,
     /// What is assumed, and how to provide the missing information.
     pub assumption: fn(&str) -> Words,
-    /// The command whose output settles the fact when it is added to the input. Empty if there is none.
+    /// The command whose output resolves the assumption when it is added to the input. It is empty if there is no
+    /// such command.
     pub command: &'static str,
-    /// Whether the fact is still unknown. An edit, such as setting an option, can settle it.
+    /// Tests whether the assumption is still unconfirmed. An edit, such as setting an option, can resolve it.
     pub is_open: fn(&Cluster, &str) -> bool,
-    /// What else the cluster could be. Existing nodes and sites must keep their indices.
+    /// Returns the clusters that are possible if the assumption is false. Existing nodes and sites must keep their
+    /// indices.
     pub alternatives: fn(&Cluster, &str) -> Vec<Cluster>,
     pub scope: Scope,
-    /// Whether every answer states the assumption, even if it changes no result.
+    /// Whether the assumption is shown with every analysis result, even if it affects none.
     pub is_always_shown: bool,
 }
 
 impl Fact {
-    /// A fact that is not modelled and changes no result. The methods below refine it.
+    /// Creates an assumption about an unmodelled setting that affects no result. The builder methods below refine it.
     pub const fn named(id: &'static str, name: fn(&str) -> Words) -> Self {
         Self {
             id,
@@ -88,12 +92,12 @@ impl Fact {
     }
 }
 
-/// A setting or command that could change any result. Its name is the subject.
+/// The assumption about an unmodelled setting or command that could change any result. The subject is its name.
 pub(in crate::survive) const UNUSED: Fact = Fact::named("unused", phrases::name).affecting(Scope::Everything);
-/// A setting that could prevent a failover.
+/// The assumption about an unmodelled setting that could prevent a failover.
 pub(in crate::survive) const UNUSED_FOR_FAILOVER: Fact =
     Fact { id: "unused-for-failover", scope: Scope::Failovers, ..UNUSED };
-/// A setting that could cause data loss.
+/// The assumption about an unmodelled setting that could cause data loss.
 pub(in crate::survive) const UNUSED_FOR_DATA: Fact =
     Fact { id: "unused-for-data", scope: Scope::Data, ..UNUSED };
 
@@ -105,7 +109,8 @@ pub(in crate::survive) const UNREAD: Fact = Fact::named("unread-lines", |_| word
         )
     })
     .affecting(Scope::Everything);
-/// Input for a second system. Its name is the subject.
+/// The assumption that a second system described in the input does not affect this cluster. The subject is that
+/// system's name.
 pub(in crate::survive) const OTHER_SYSTEM: Fact = Fact::named("other-system", |name| words!("the {name} cluster", name))
     .assuming(|name| {
         words!(
@@ -114,7 +119,8 @@ pub(in crate::survive) const OTHER_SYSTEM: Fact = Fact::named("other-system", |n
         )
     })
     .affecting(Scope::Everything);
-/// A command or setting that may be newer than the member list. Its keywords are the subject.
+/// The assumption about a command or setting that may have changed the cluster since the member list was printed.
+/// The subject is the matched keywords.
 pub(in crate::survive) const CHANGE: Fact = Fact::named("change", |name| words!("the effect of “{name}”", name))
     .assuming(|name| {
         words!(
@@ -123,7 +129,7 @@ pub(in crate::survive) const CHANGE: Fact = Fact::named("change", |name| words!(
         )
     })
     .affecting(Scope::Everything);
-/// A member list that may combine several clusters.
+/// The assumption that all listed members belong to one cluster, when the list may combine several clusters.
 pub(in crate::survive) const ONE_CLUSTER: Fact = Fact::named("one-cluster", |_| words!("whether the members form one cluster"))
     .assuming(|_| {
         words!(
@@ -131,7 +137,7 @@ pub(in crate::survive) const ONE_CLUSTER: Fact = Fact::named("one-cluster", |_| 
         )
     })
     .affecting(Scope::Everything);
-/// Several member lists that differ.
+/// The assumption that the last of several differing member lists is current.
 pub(in crate::survive) const LAST_LIST: Fact =
     Fact::named("last-list", |_| words!("which member list is current"))
         .assuming(|_| {
@@ -155,18 +161,20 @@ pub(in crate::survive) const ONE_ADDRESS: Fact = Fact::named("one-address", SHAR
     })
     .always_shown();
 
-/// A sign that some member is down or stale, which does not identify the member. Each system has its own ID for it.
+/// The input suggests that a member is down or stale, but does not identify the member. Each system uses its own ID
+/// for this assumption.
 pub(in crate::survive) const UNHEALTHY: Fact =
     Fact::named("unhealthy", |_| words!("whether all voters are running"))
         .assuming(|_| words!("The input suggests that a voter is down, but it is assumed to be running."))
         .affecting(Scope::Everything);
-/// A setting that acknowledges writes before they are on disk. Its name is the subject.
+/// The assumption that no node loses power, made when a setting lets writes be acknowledged before they are on
+/// disk. The subject is the setting's name.
 pub(in crate::survive) const UNSYNCED: Fact =
     Fact::named("unsynced", |name| words!("power failures ({name})", name))
         .assuming(|_| words!("The results assume that no node loses power."))
         .affecting(Scope::Data);
 
-/// The facts that apply to every system.
+/// The kinds of assumption that apply to every system.
 const COMMON: &[Fact] = &[
     UNUSED,
     UNUSED_FOR_FAILOVER,
@@ -190,7 +198,7 @@ pub(in crate::survive) struct Assumed<'a> {
 }
 
 impl Assumed<'_> {
-    /// What is assumed, and how to settle it.
+    /// Describes the assumption, and names the command whose output would resolve it, if there is one.
     pub fn text(&self) -> Words {
         let text = (self.fact.assumption)(self.subject);
         match self.fact.command {
@@ -205,7 +213,7 @@ impl Cluster {
         self.system.profile().facts.iter().chain(COMMON)
     }
 
-    /// The assumptions that no edit has settled.
+    /// Returns the assumptions that have not been resolved by editing the cluster.
     pub(super) fn open_assumptions(&self) -> Vec<Assumed<'_>> {
         let all = self.assumptions.iter().filter_map(|id| {
             let (kind, subject) = id.split_once(':').unwrap_or((id, ""));
@@ -214,20 +222,20 @@ impl Cluster {
         all.filter(|own| (own.fact.is_open)(self, own.subject)).collect()
     }
 
-    /// The assumptions that still apply under another system.
+    /// Returns the IDs of the assumptions that still apply if the cluster is switched to another system.
     pub(super) fn common_assumptions(&self) -> Vec<String> {
         let is_common = |id: &&String| COMMON.iter().any(|fact| id.split(':').next() == Some(fact.id));
         self.assumptions.iter().filter(is_common).cloned().collect()
     }
 
-    /// A copy with one option set.
+    /// Returns a copy of the cluster with one option set.
     pub(in crate::survive) fn with_option(&self, name: &str, value: impl Into<Value>) -> Self {
         let mut cluster = self.clone();
         cluster.options.insert(name.into(), value.into());
         cluster
     }
 
-    /// A copy with some nodes changed.
+    /// Returns a copy of the cluster with `change` applied to each of `nodes`.
     pub(in crate::survive) fn with_nodes(&self, nodes: &[usize], change: impl Fn(&mut Member)) -> Self {
         let mut cluster = self.clone();
         nodes.iter().for_each(|node| change(&mut cluster.nodes[*node]));

@@ -1,4 +1,4 @@
-//! What a rule finds in one case: the verdict, and the numbers that explain it.
+//! The result of applying a system's rule to one failure case: a verdict, and the vote counts that explain it.
 
 use super::damage::{Damage, NOWHERE, Places, each};
 use super::profile::Service;
@@ -6,62 +6,64 @@ use super::{Cluster, Loss, Step, System, phrases};
 use crate::model::Text;
 use crate::scenario::{Words, words};
 
-/// Whether a cluster can do something.
+/// Whether a cluster can perform an operation, such as a write or an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Answer {
-    /// It can, perhaps after a pause and not at every site.
+    /// The cluster can perform the operation, although possibly after a pause or only at some sites.
     Yes,
-    /// It cannot.
+    /// The cluster cannot perform the operation.
     No,
-    /// That depends on who leads, on the client's data centre, or on something that the quorum rule leaves open.
+    /// The result depends on which node leads, on the client's data centre, or on something that the quorum rule
+    /// does not determine.
     Depends,
-    /// The system does no such thing: it has no election.
+    /// The operation does not exist, because the system has no elections.
     NotApplicable,
 }
 
-/// What a cluster can still do.
+/// The operations that a cluster can still perform after failures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// Whether it has a leader or can elect one.
+    /// Whether the cluster has a leader or can elect one.
     pub elects: Answer,
-    /// Whether it answers reads of the system's default kind.
+    /// Whether the cluster serves reads at the system's default consistency level.
     pub reads: Answer,
-    /// Whether it takes writes. For corosync, whether it is quorate; for CometBFT, whether it commits blocks.
+    /// Whether the cluster accepts writes. For corosync, this means that it is quorate. For CometBFT, it means that
+    /// it commits blocks.
     pub writes: Answer,
 }
 
-/// The kinds of outcome, from the worst to the best.
+/// A cluster's availability after failures, ordered from worst to best.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::survive) enum Verdict {
     #[default]
     Stops,
-    /// What was committed can be read, and nothing is added.
+    /// Committed data can be read, but nothing new is committed.
     Halts,
-    /// There is a primary, but too few members with data confirm its writes.
+    /// There is a primary, but too few data-bearing members acknowledge its writes.
     ElectsOnly,
-    /// There is a primary, which refuses writes or lets them wait for replicas.
+    /// There is a primary, but it rejects writes or blocks them while it waits for replicas.
     Blocks,
-    /// The network is partly cut, and the quorum rule does not say what the system makes of that.
+    /// There is a partial partition, and the quorum rule does not determine how the system behaves.
     Undetermined,
-    /// Under some leaders there is a quorum, and an election may not find one of them.
+    /// Only some nodes would reach a quorum as leader, and an election may not choose one of them.
     ElectionDepends,
-    /// A primary that is there stays, and no other can be elected.
+    /// An existing primary keeps its role, but no new primary can be elected.
     NoSuccessor,
-    /// There is a primary, and under some of them writes are confirmed.
+    /// There is a primary, but whether writes are acknowledged depends on which node it is.
     WritesDepend,
     /// Some data centres serve their clients, and some do not.
     ClientDepends,
-    /// Only the synchronous standby may be promoted, and it may be among what is lost.
+    /// Only the synchronous standby may be promoted, and it may be one of the failed nodes.
     StandbyDepends,
-    /// Both sides of a split go on.
+    /// Both sides of a partition stay active.
     BothSides,
-    /// A replica is promoted, and takes writes.
+    /// A replica is promoted and accepts writes.
     FailsOver,
-    /// Writes go on, and it depends on the leader which sites take part.
+    /// Writes are accepted, but the leader's location determines at which sites.
     NearLeader,
-    /// Writes go on, but not at every site that is up.
+    /// Writes are accepted, but not at every surviving site.
     OneSide,
     Writes,
 }
@@ -85,12 +87,12 @@ impl Verdict {
         Outcome { elects: if system.elects() { elects } else { Answer::NotApplicable }, reads, writes }
     }
 
-    /// Whether writes go on for certain.
+    /// Returns whether the cluster is certain to accept writes.
     pub fn writes(self) -> bool {
         self >= Self::BothSides
     }
 
-    /// The verdict without the difference of where writes go on.
+    /// Merges the verdicts that differ only in where writes are accepted.
     pub fn coarse(self) -> Self {
         if self >= Self::NearLeader { Self::Writes } else { self }
     }
@@ -117,10 +119,10 @@ impl Verdict {
     }
 }
 
-/// Words the numbers of a finding as a clause about a subject, such as "The rest".
+/// Formats a vote count as a clause about the given subject, such as "The remaining cluster".
 pub(in crate::survive) type Clause = fn(Words, Tally) -> Words;
 
-/// What is there of something, out of how much, and how much it takes.
+/// The available, total and required amounts of something, such as votes or replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::survive) struct Tally {
     pub have: u128,
@@ -129,7 +131,7 @@ pub(in crate::survive) struct Tally {
 }
 
 impl Tally {
-    /// A tally that takes more than half.
+    /// Creates a count that requires more than half of `all`.
     pub const fn majority(have: u128, all: u128) -> Self {
         Self { have, all, need: all / 2 + 1 }
     }
@@ -143,26 +145,27 @@ impl Tally {
         Words::with(&text, &[("who", &who), ("have", &self.have), ("all", &self.all), ("need", &self.need)])
     }
 
-    /// How much there is to spare; negative if there is too little.
+    /// Returns the surplus over the required amount, which is negative if there is a shortfall.
     pub const fn margin(self) -> i128 {
         self.have as i128 - self.need as i128
     }
 }
 
-/// The clause for votes.
+/// Formats a count as "… has 2 of 3 votes and needs 2".
 pub(in crate::survive) fn votes(who: Words, Tally { have, all, need }: Tally) -> Words {
     words!("{who} has {have} of {all} votes and needs {need}", who, have, all, need)
 }
 
-/// The answer of a rule. It has no texts, as most findings are folded away unread.
+/// The result of applying a system's availability rule to a failure. It contains no formatted text, because most
+/// results are merged into a table row and never displayed.
 #[derive(Clone, Copy)]
 pub(in crate::survive) struct Finding {
     pub verdict: Verdict,
     pub tally: Tally,
     pub clause: Clause,
-    /// The places that go on.
+    /// The sites that stay available.
     pub serving: Places,
-    /// The place of the leader, or of the client, to which the tally applies, if that matters.
+    /// The site of the leader or client from whose point of view the tally is counted, if that matters.
     pub from: Option<usize>,
 }
 
@@ -171,18 +174,20 @@ impl Finding {
         Self { verdict: Verdict::Stops, tally, clause, serving: 0, from: None }
     }
 
-    /// Writes go on at the places `serving`, of those that are `live`.
+    /// Creates a result in which writes are accepted at the sites that are in both `serving` and `live`.
     pub const fn goes_on(tally: Tally, clause: Clause, serving: Places, live: Places) -> Self {
         let verdict = if live & !serving == 0 { Verdict::Writes } else { Verdict::OneSide };
         Self { verdict, tally, clause, serving: serving & live, from: None }
     }
 
-    /// A leader at the places `able` has enough, and one at the place `from` has this tally.
+    /// Creates a result in which a leader at one of the `able` sites would have a quorum, but a leader at site
+    /// `from` would only have the votes in `tally`.
     pub const fn election_depends(tally: Tally, clause: Clause, able: Places, from: usize) -> Self {
         Self { verdict: Verdict::ElectionDepends, tally, clause, serving: able, from: Some(from) }
     }
 
-    /// The node that leads in the case that the finding describes, if it matters.
+    /// Returns the index of the node that this result assumes to be the leader, or `None` if the leader's location
+    /// does not matter.
     pub fn leader(&self, cluster: &Cluster, steps: &[Step]) -> Option<usize> {
         let (place, damage) = (self.from.filter(|_| cluster.system.elects())?, Damage::of(steps));
         (0..cluster.nodes.len()).find(|index| {
@@ -191,7 +196,7 @@ impl Finding {
         })
     }
 
-    /// The reason, in one sentence.
+    /// Explains the verdict in words.
     pub fn why(&self, cluster: &Cluster, steps: &[Step]) -> Words {
         if self.tally.all == 0 && !cluster.has_started() {
             return super::rule::no_voter();

@@ -7,7 +7,7 @@ use super::{Attribute, Cluster, Member};
 use crate::scenario::{Refusal, words};
 
 impl Member {
-    /// The name of its machine.
+    /// Returns the node's `host`, or its own name if it has no host.
     pub(in crate::survive) fn machine(&self) -> &str {
         if self.host.is_empty() { &self.name } else { &self.host }
     }
@@ -32,7 +32,7 @@ impl Cluster {
         if self.is_guest(node) { vec![node] } else { self.on_machine_of(node) }
     }
 
-    /// A node whose loss is the loss of the machine with this name.
+    /// Returns a node whose failure represents the failure of the named machine.
     pub(super) fn node_for_host(&self, name: &str) -> Option<usize> {
         (0..self.nodes.len()).find(|node| self.nodes[*node].machine() == name && !self.is_guest(*node))
     }

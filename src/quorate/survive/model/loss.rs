@@ -1,4 +1,4 @@
-//! What a cluster can lose, and the names of those things.
+//! The nodes, sites and links that can fail, and the names by which users refer to them.
 
 use super::analysis::Analysis;
 use super::check::refusal;
@@ -6,13 +6,13 @@ use super::finding::Verdict;
 use super::{Cluster, Member, Outcome, phrases};
 use crate::scenario::{Refusal, Words, words};
 
-/// What stands between the two sites in the name of a link. The first is the one that is written.
+/// The accepted separators between the two sites in a link's name. Output uses the first.
 const BETWEEN: [&str; 3] = ["..", "~", "–"];
 
-/// The most names of nodes that a refusal lists.
+/// The maximum number of node names in an error message.
 const LISTED_MAX: usize = 12;
 
-/// Something that fails.
+/// A part of a cluster that fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Loss {
@@ -22,46 +22,46 @@ pub enum Loss {
     Site(usize),
     /// The link between two sites, in both directions. Both still reach every other site.
     Link(usize, usize),
-    /// All links of a node, which goes on running. It counts only in Redis, MySQL, Patroni and Kafka.
+    /// All links of a node, which keeps running. This is only modelled for Redis, MySQL, Patroni and Kafka.
     Isolation(usize),
 }
 
 impl Loss {
-    /// Whether it takes links, and no nodes.
+    /// Returns whether only links fail, and no nodes.
     pub(in crate::survive) const fn is_cut(self) -> bool {
         matches!(self, Self::Link(..) | Self::Isolation(_))
     }
 }
 
-/// Losses that happen at once.
+/// A set of failures that happen at the same time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Step {
-    /// What is lost.
+    /// The nodes, sites and links that fail.
     pub losses: Vec<Loss>,
-    /// Whether the nodes announce that they leave, instead of crashing.
+    /// Whether the nodes shut down cleanly and announce it, instead of crashing.
     pub clean: bool,
 }
 
 impl Step {
-    /// A crash.
+    /// Creates a step in which the components fail without warning.
     #[must_use]
     pub const fn lose(losses: Vec<Loss>) -> Self {
         Self { losses, clean: false }
     }
 
-    /// A clean stop.
+    /// Creates a step in which the nodes shut down cleanly.
     #[must_use]
     pub const fn stop(losses: Vec<Loss>) -> Self {
         Self { losses, clean: true }
     }
 
-    /// Whether it cuts a node off.
+    /// Returns whether this step cuts all links of any node.
     pub(in crate::survive) fn isolates(&self) -> bool {
         self.losses.iter().any(|loss| matches!(loss, Loss::Isolation(_)))
     }
 
-    /// The crash of these nodes.
+    /// Creates a step in which these nodes crash.
     pub(in crate::survive) fn of_nodes(nodes: &[usize]) -> Self {
         Self::lose(nodes.iter().copied().map(Loss::Node).collect())
     }
@@ -69,25 +69,26 @@ impl Step {
 
 /// A rack of one data centre.
 pub(in crate::survive) struct Rack {
-    /// Its name, after that of its site and a slash if another site has a rack of the same name.
+    /// The rack's name. It has the form `site/rack` if the name alone would be ambiguous.
     pub name: String,
     pub nodes: Vec<usize>,
 }
 
 impl Cluster {
-    /// What the cluster can still do after these steps, each taken when it has settled from the one before.
+    /// Returns what the cluster can still do after these steps. Each step happens once the cluster has stabilised
+    /// after the previous one.
     ///
-    /// A cluster that fails [`Cluster::check`] can do nothing.
+    /// A cluster that fails [`Cluster::check`] is reported as unavailable.
     #[must_use]
     pub fn after(&self, steps: &[Step]) -> Outcome {
         Analysis::of(self).map_or(Verdict::Stops.outcome(self.system), |own| own.assess(steps).outcome)
     }
 
-    /// The node, site or link with this name. A link is written `east..west` or `east~west`. In Redis, MySQL,
-    /// Patroni and Kafka, `db-1..` is all links of a node.
+    /// Looks up the node, site or link with this name. A link is written as `east..west` or `east~west`. For Redis,
+    /// MySQL, Patroni and Kafka, `db-1..` means all links of a node.
     ///
     /// # Errors
-    /// If the cluster has nothing of this name.
+    /// If no node, site or link has this name.
     pub fn loss(&self, name: &str) -> Result<Loss, Refusal> {
         let site = |name: &str| self.sites.iter().position(|site| site == name);
         let link = || {
@@ -119,7 +120,8 @@ impl Cluster {
         })
     }
 
-    /// The names of the nodes, for someone who has given another. If that looks like an address, also why it is none.
+    /// Lists the node names for an error about the unknown name `given`. If that looks like an address, it also
+    /// explains that addresses must appear in the input.
     pub(in crate::survive) fn node_names(&self, given: &str) -> Words {
         let mut names: Vec<&str> =
             self.nodes.iter().take(LISTED_MAX).map(|node| node.name.as_str()).collect();
@@ -131,7 +133,8 @@ impl Cluster {
         }
     }
 
-    /// As [`Cluster::loss`], and the nodes of a rack: `rack-1` in every data centre, or `east/rack-1` in one.
+    /// Like [`Cluster::loss`], but also accepts a rack. `rack-1` means that rack in every data centre, and
+    /// `east/rack-1` means it in only one.
     pub(in crate::survive) fn losses(&self, name: &str) -> Result<Vec<Loss>, Refusal> {
         self.loss(name).map(|loss| vec![loss]).or_else(|refusal| {
             let is_meant = |node: &usize| {
@@ -144,14 +147,14 @@ impl Cluster {
         })
     }
 
-    /// Reads a step from names with commas between them. A name may itself have a comma if it stands alone.
+    /// Parses a step from comma-separated names. A single name may itself contain a comma.
     pub(crate) fn step(&self, names: &str, clean: bool) -> Result<Step, Refusal> {
         let each = |_| names.split(',').map(|name| self.losses(name.trim())).collect::<Result<Vec<_>, _>>();
         let losses = self.losses(names).map(|losses| vec![losses]).or_else(each)?;
         Ok(Step { losses: losses.concat(), clean })
     }
 
-    /// The name that [`Cluster::loss`] reads.
+    /// Returns a component's name in the form that [`Cluster::loss`] accepts.
     pub(in crate::survive) fn name_of(&self, loss: Loss) -> String {
         match loss {
             Loss::Node(node) => self.nodes[node].name.clone(),
@@ -182,7 +185,7 @@ impl Cluster {
         racks
     }
 
-    /// These nodes, as in "a, b and c".
+    /// Formats the names of these nodes as "a, b and c".
     pub(in crate::survive) fn list(&self, nodes: &[usize]) -> Words {
         phrases::all_of(nodes.iter().map(|node| phrases::name(&self.nodes[*node].name)).collect())
     }

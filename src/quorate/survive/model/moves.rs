@@ -1,4 +1,4 @@
-//! Changes of one node that touch more than one field.
+//! Edits to a single node that also update related parts of the cluster.
 
 use super::profile::Arbiters;
 use super::{Attribute, Cluster, OptionKind};
@@ -6,8 +6,9 @@ use crate::quorum::Stake;
 use serde_json::{Map, Value};
 
 impl Cluster {
-    /// Moves a node to the site with a name, which is made if it is new; an empty name takes it away from its own. A site
-    /// that it leaves empty is removed, and hands its latencies to one that has none.
+    /// Moves a node to the named site, creating the site if necessary. An empty name removes the node from its
+    /// site. If the old site becomes empty, it is deleted, and the new site inherits its latencies unless it has
+    /// its own.
     pub fn put(&mut self, node: usize, site: &str) {
         let (before, Some(left)) = (self.clone(), self.nodes.get(node).map(|node| node.site)) else { return };
         if !site.is_empty() && !self.sites.iter().any(|known| known == site) {
@@ -77,7 +78,8 @@ impl Cluster {
         }
     }
 
-    /// Sets a node's group. ZooKeeper has groups for all voters or for none, so the others get the first, or lose theirs.
+    /// Sets a node's group. ZooKeeper requires that all voters or none have a group, so other voters without a
+    /// group join group 1, and `None` clears all groups.
     pub fn group(&mut self, node: usize, group: Option<u64>) {
         for (index, own) in self.nodes.iter_mut().enumerate().filter(|(_, own)| !own.learner) {
             own.group = if index == node { group } else { group.and(own.group.or(Some(1))) };
@@ -98,8 +100,8 @@ impl Cluster {
         }
     }
 
-    /// Fits the options that name sites to sites that have changed since `before`. A new site gets the value of the one
-    /// from which its first node comes.
+    /// Updates the per-site options after the sites have changed from those in `before`. A new site inherits the
+    /// value of its first node's previous site.
     pub(in crate::survive) fn carry_options(&mut self, before: &Self) {
         let mut options = std::mem::take(&mut self.options);
         for by_site in options.values_mut().filter_map(Value::as_object_mut) {

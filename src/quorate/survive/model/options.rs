@@ -8,7 +8,7 @@ pub(in crate::survive) const fn option(id: &'static str, kind: OptionKind) -> Op
     OptionWord { id, kind }
 }
 
-/// A cluster's options, with their defaults.
+/// Reads and validates a cluster's options, falling back to defaults.
 pub(in crate::survive) struct Options<'a>(pub &'a Cluster);
 
 impl Options<'_> {

@@ -1,4 +1,4 @@
-//! Partitions, each of which is replicated on some of a cluster's servers.
+//! Topic partitions, each of which is replicated on some of a cluster's servers.
 //!
 //! A cluster that lists none has a single partition on all its servers.
 
@@ -20,7 +20,7 @@ pub(in crate::survive) struct Partition {
     pub number: u32,
     /// The replicas, in order of preference as leader.
     pub replicas: Vec<String>,
-    /// `None` if the partition is offline.
+    /// The name of the broker that leads the partition, or `None` if the partition is offline.
     pub leader: Option<String>,
     /// The replicas that are out of sync even while their server runs.
     pub lagging: Vec<String>,

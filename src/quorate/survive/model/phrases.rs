@@ -1,16 +1,17 @@
-//! Lists of names in a sentence.
+//! Formats lists of names for use in sentences.
 
 use crate::scenario::{Words, words};
 
-/// The most names that a list spells out.
+/// The maximum number of names that a list shows before it is abbreviated.
 pub(in crate::survive) const NAMES_MAX: usize = 4;
 
-/// A name, which is the same in every language.
+/// Wraps a name as text that is the same in every language.
 pub(in crate::survive) fn name(name: &str) -> Words {
     Words::each(|_| name.to_owned())
 }
 
-/// The names before the last, and the last. In a long list, the last stands for all that are left out.
+/// Returns all but the last name joined by commas, and the last name. A long list is abbreviated, so that it ends
+/// with "N more".
 fn split(mut names: Vec<Words>) -> (Option<Words>, Words) {
     if names.len() > NAMES_MAX {
         let count = names.len() - (NAMES_MAX - 1);
@@ -24,7 +25,7 @@ fn split(mut names: Vec<Words>) -> (Option<Words>, Words) {
     ((!names.is_empty()).then(|| Words::each(joined)), last)
 }
 
-/// "a, b and c".
+/// Formats names as "a, b and c".
 pub(in crate::survive) fn all_of(names: Vec<Words>) -> Words {
     match split(names) {
         (Some(first), last) => words!("{first} and {last}", first, last),
@@ -32,7 +33,7 @@ pub(in crate::survive) fn all_of(names: Vec<Words>) -> Words {
     }
 }
 
-/// "a, b or c".
+/// Formats names as "a, b or c".
 pub(in crate::survive) fn one_of(names: Vec<Words>) -> Words {
     let is_long = names.len() > NAMES_MAX;
     match split(names) {
@@ -42,7 +43,7 @@ pub(in crate::survive) fn one_of(names: Vec<Words>) -> Words {
     }
 }
 
-/// "a, then b, then c".
+/// Formats names as "a, then b, then c".
 pub(in crate::survive) fn in_turn(names: Vec<Words>) -> Words {
     if names.len() > NAMES_MAX {
         let (count, first) = (names.len(), names[0].clone());
@@ -52,7 +53,7 @@ pub(in crate::survive) fn in_turn(names: Vec<Words>) -> Words {
     names.into_iter().reduce(then).unwrap_or_default()
 }
 
-/// One sentence after another, which may be empty.
+/// Concatenates two sentences, either of which may be empty.
 pub(in crate::survive) fn then(first: Words, second: Words) -> Words {
     Words::each(|lang| [first.get(lang), second.get(lang)].join(lang.marks().space).trim().to_owned())
 }

@@ -1,18 +1,18 @@
-//! The premise of every answer: which members are running.
+//! States which members are assumed to be running, because every result depends on that.
 
 use super::profile::Arbiters;
 use super::{Cluster, Member, phrases};
 use crate::scenario::{Words, words};
 
 impl Cluster {
-    /// How many members are assumed to be running, and the command that checks it.
+    /// Describes how many members are assumed to be running, and names the command that verifies this.
     pub(in crate::survive) fn premise(&self) -> Words {
         let profile = self.system.profile();
         let count = |nodes: &[&Member], what: Words| {
             let running = nodes.iter().filter(|node| node.started).count();
             words!("{running} of {all} {what}", running, all = nodes.len(), what)
         };
-        // The system's own status lists sentinels and controllers apart from the servers.
+        // The system's own status output lists sentinels and controllers separately from the servers.
         let (others, members): (Vec<_>, Vec<_>) =
             self.nodes.iter().partition(|node| node.arbiter && self.system.fails_over());
         let others = match (others.as_slice(), profile.arbiters) {

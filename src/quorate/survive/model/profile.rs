@@ -1,4 +1,4 @@
-//! What the analysis needs to know about a system.
+//! The static description of a system that the analysis uses.
 
 use super::facts::Fact;
 use super::rule::Rule;
@@ -15,7 +15,7 @@ pub(in crate::survive) enum Design {
     Peers,
     /// Each token range has its own replicas, and sites are data centres.
     TokenRing,
-    /// Something other than the servers chooses the primary.
+    /// An external agent, instead of the servers, chooses the primary.
     Failover,
 }
 
@@ -34,22 +34,23 @@ pub(in crate::survive) enum Service {
 pub(in crate::survive) enum Arbiters {
     /// Optional voters, if the system has [`Attribute::Arbiter`].
     Voters,
-    /// At most one quorum device. These options apply only to the device.
+    /// The arbiter is a quorum device, of which a cluster has at most one. The list names the options that apply
+    /// only to that device.
     Device(&'static [&'static str]),
     /// Required processes that monitor the primary. New ones are named with this prefix.
     Monitors(&'static str),
-    /// A required consensus service, with this default name.
+    /// The arbiters form a required consensus service, such as Kafka's controller. The string is its default node name.
     Controller(&'static str),
 }
 
-/// Builds the rule of a cluster, or rejects what its system does not allow.
+/// Builds a cluster's availability rule, or rejects a cluster that its system does not allow.
 type NewRule = fn(&Cluster) -> Result<Box<dyn Rule>, Refusal>;
 
 /// A system's names, limits, options and rule.
 pub(in crate::survive) struct Profile {
     pub id: &'static str,
     pub name: &'static str,
-    /// Former IDs.
+    /// Former IDs of the system, which cluster files may still use.
     pub aliases: &'static [&'static str],
     pub design: Design,
     pub service: Service,
@@ -66,12 +67,12 @@ pub(in crate::survive) struct Profile {
     pub voters_max: Option<usize>,
     /// Whether a node counts towards the quorum size. Most systems count one that was added but never started.
     pub counts: fn(&Member) -> bool,
-    /// The facts that its importers may have to assume.
+    /// The system-specific assumptions that its importers may have to make.
     pub facts: &'static [Fact],
     pub rule: NewRule,
     /// The command that shows which members are running.
     pub health: &'static str,
-    /// The address of the system's own guide to recovery.
+    /// The URL of the system's official recovery guide.
     pub guide: &'static str,
 }
 

@@ -8,21 +8,23 @@ use super::{Cluster, Loss, Member, Step};
 use crate::scenario::{Words, words};
 use serde_json::Value;
 
-/// A system's rule, with the numbers of one cluster.
+/// A system's quorum or failover rule, instantiated for one cluster.
 pub(in crate::survive) trait Rule {
-    /// What holds after these steps, each taken when the cluster has settled.
+    /// Computes the cluster's availability after `steps`. Each step happens once the cluster has stabilised after
+    /// the previous one.
     fn judge(&self, steps: &[Step]) -> Finding;
 
-    /// Orders in which to lose nodes. One of them begins with a smallest set whose loss at once stops writes.
+    /// Returns worst-case orders in which nodes can fail. At least one order starts with a smallest set of nodes
+    /// whose simultaneous failure stops writes.
     fn worst_orders(&self) -> Vec<Vec<usize>>;
 
-    /// The rule in one sentence.
+    /// Describes the rule in one sentence.
     fn sentence(&self) -> Words;
 
-    /// What an operator should know beside the table.
+    /// Returns notes for the operator, which are shown with the failure table.
     fn notes(&self, cluster: &Cluster) -> Vec<Words>;
 
-    /// Settings that weaken a guarantee. Unlike the notes, these accompany every answer.
+    /// Returns warnings about settings that weaken a guarantee. Unlike notes, they accompany every result.
     fn warnings(&self, cluster: &Cluster) -> Vec<Words> {
         let unsynced = cluster.open_assumptions().into_iter().filter(|own| own.fact.id == UNSYNCED.id);
         let warning =
@@ -30,28 +32,29 @@ pub(in crate::survive) trait Rule {
         unsynced.map(|own| warning(own.subject)).collect()
     }
 
-    /// The nodes that may alone have an acknowledged write without which the cluster goes on after the last step. The
-    /// first has acknowledged it. `None` if there is no such write.
+    /// Returns the only nodes that store an acknowledged write that the last step can lose, or `None` if no write
+    /// can be lost. The first node is the one that acknowledged it.
     fn sole_holders(&self, _steps: &[Step]) -> Option<Vec<usize>> {
         None
     }
 
-    /// How much is lost where there are [`Rule::sole_holders`], if settings bound it.
+    /// Describes how much data can be lost when there are [`AvailabilityRule::lost_write_holders`], if the settings
+    /// limit that.
     fn window(&self, _steps: &[Step]) -> Option<Words> {
         None
     }
 
-    /// The settings that help, if writes can be lost.
+    /// Returns the settings that protect acknowledged writes, if writes can be lost.
     fn remedy(&self) -> Option<Remedy> {
         None
     }
 
-    /// What every result assumes, apart from [`Cluster::assumptions`].
+    /// Returns the assumptions that the rule always makes, in addition to [`Cluster::assumptions`].
     fn assumptions(&self, _cluster: &Cluster) -> Vec<Words> {
         Vec::new()
     }
 
-    /// Sentences that precede the reason for a result. May be empty.
+    /// Returns the text that precedes the explanation of a result. It may be empty.
     fn context(&self, _cluster: &Cluster, _steps: &[Step]) -> Words {
         Words::default()
     }
@@ -61,7 +64,7 @@ pub(in crate::survive) trait Rule {
         false
     }
 
-    /// Whether a copy of the data is left.
+    /// Returns whether any node that stores data survives the steps.
     fn has_copy(&self, cluster: &Cluster, steps: &[Step]) -> bool {
         let (damage, mut nodes) = (Damage::of(steps), cluster.nodes.iter().enumerate());
         nodes.any(|(index, node)| node.started && !node.arbiter && !damage.has(index, node.place()))
@@ -72,56 +75,58 @@ pub(in crate::survive) trait Rule {
         Vec::new()
     }
 
-    /// The verdict on data when no write can be lost.
+    /// Returns the durability verdict for a case in which no write can be lost.
     fn data_kept(&self) -> Words {
         words!("loses no writes")
     }
 
-    /// The verdict on data when the cluster cannot continue without an operator.
+    /// Describes the risk of data loss when the cluster cannot continue without an operator.
     fn data_at_risk(&self) -> Words {
         loses_if_forced()
     }
 
-    /// The summary of a table in which no row loses a write, if it needs a system-specific qualification.
+    /// Returns a system-specific caveat about durability for a failure table in which no row loses a write, or
+    /// `None` if the default summary is accurate.
     fn data_caveat(&self) -> Option<Words> {
         None
     }
 
-    /// Whether the last primary is known, still runs, and reaches every replica that runs.
+    /// Returns whether the latest primary is known, is still running and can reach every running replica.
     fn keeps_primary(&self, _steps: &[Step]) -> bool {
         false
     }
 
-    /// The loss of the primary's links, if the primary is known.
+    /// Returns the failure that cuts all of the primary's links, if the primary is known.
     fn isolation(&self) -> Option<Loss> {
         None
     }
 
-    /// Whether the answer depends on the order of the losses.
+    /// Returns whether the result depends on the order of the failures.
     fn has_memory(&self) -> bool {
         false
     }
 
-    /// Whether nodes with the same fields can differ, as by their ids.
+    /// Returns whether the rule can treat identically configured nodes differently, for example because of their IDs.
     fn tells_nodes_apart(&self) -> bool {
         false
     }
 
-    /// Whether both sides of a split can have a quorum.
+    /// Returns whether both sides of a partition can have a quorum.
     fn rests_on_fencing(&self) -> bool {
         false
     }
 }
 
-/// The sentence in place of the rule and of its numbers, where only started nodes vote and there is none.
+/// Returns the sentence shown instead of the quorum rule and its vote counts when only started nodes vote and none
+/// has started.
 pub(in crate::survive) fn no_voter() -> Words {
     words!("No voter has started yet, so there is no quorum.")
 }
 
-/// The finding for a system whose leader must itself reach a quorum.
+/// Evaluates a failure for a system whose leader must reach a quorum directly.
 ///
-/// A leader may be at any of the places `candidates`, and `tally` counts what it has at the places that it reaches.
-/// The clients are at the places `live`.
+/// The leader may be at any of the sites in `candidates`, and `tally` counts its votes at the sites that it can
+/// reach. The clients are at the sites in `live`.
 pub(in crate::survive) fn led(
     damage: &Damage,
     candidates: Places,
@@ -152,7 +157,7 @@ pub(in crate::survive) fn led(
 }
 
 impl Member {
-    /// Whether it may become the leader, in a system that has one.
+    /// Returns whether the node is eligible to become leader, in a system that has leaders.
     pub(in crate::survive) fn can_lead(&self) -> bool {
         self.weight() > 0 && !self.arbiter && self.priority > 0.0
     }

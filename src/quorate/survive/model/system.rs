@@ -1,57 +1,58 @@
-//! What each system is called, what its nodes and options may be, and how large it may be.
+//! Each system's name, supported node attributes, options and size limits.
 
 use super::profile::{Arbiters, Design, Service};
 use super::{Member, System};
 use crate::quorum::Stake;
 
-/// The most nodes of any cluster. [`System::nodes_max`] has the limit of each system.
+/// The maximum number of nodes in any cluster. [`System::nodes_max`] gives the limit for a particular system.
 pub const NODES_MAX: usize = 1_000;
-/// The most sites. The availability is exact, and its cost doubles with each site that is unlike the others.
+/// The maximum number of sites. Availability is computed exactly, and the cost doubles with each site that differs
+/// from the others.
 pub const SITES_MAX: usize = 16;
-/// The most racks, in all data centres together.
+/// The maximum number of racks across all data centres.
 pub const RACKS_MAX: usize = 64;
-/// The most characters in the name of a node, a site or a rack.
+/// The maximum length of a node, site or rack name, in characters.
 pub const NAME_MAX: usize = 64;
-/// The most steps of one question.
+/// The maximum number of failure steps in one query.
 pub const STEPS_MAX: usize = 1_000;
 
 /// A field of a node that only some systems have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Attribute {
-    /// Votes other than 1, up to [`System::votes_max`].
+    /// A node can have a number of votes other than 1, up to [`System::votes_max`].
     Votes,
-    /// Voting without holding data.
+    /// A node can vote without storing data.
     Arbiter,
-    /// Holding data without voting.
+    /// A node can store data without voting.
     Learner,
-    /// A priority in elections.
+    /// A node has an election priority.
     Priority,
-    /// A group of a hierarchical quorum.
+    /// A node can belong to a group in a hierarchical quorum.
     Group,
-    /// A rack within a data centre.
+    /// A node can belong to a rack within a data centre.
     Rack,
-    /// A machine shared with other nodes.
+    /// A node can share a machine with other nodes.
     Host,
-    /// Being a synchronous standby at present.
+    /// A node can be marked as a current synchronous standby.
     Sync,
-    /// Never being a synchronous replica.
+    /// A node can be excluded from synchronous replication.
     NoSync,
-    /// Replication lag.
+    /// A node can have replication lag.
     Lag,
 }
 
-/// A setting of a system.
+/// The declaration of a system option that Quorate models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OptionWord {
-    /// The system's own name for it, and its key in [`Cluster::options`](super::Cluster::options).
+    /// The option's name in the real system, which is also its key in [`Cluster::options`](super::Cluster::options).
     pub id: &'static str,
-    /// The values that it takes.
+    /// The type of value that the option accepts.
     pub kind: OptionKind,
 }
 
-/// The values of a setting.
+/// The type of an option's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum OptionKind {
@@ -59,7 +60,7 @@ pub enum OptionKind {
     Flag,
     /// A whole number.
     Number,
-    /// One of these texts; the first is the default. A tie breaker may also be given by node id.
+    /// One of these strings, of which the first is the default. A tie-breaker may also be given as a node ID.
     Choice(&'static [&'static str]),
     /// A whole number for all sites, or an object with a number for each.
     PerSite,
@@ -68,19 +69,19 @@ pub enum OptionKind {
 }
 
 impl System {
-    /// Its name in documents.
+    /// Returns the system's ID in cluster files.
     #[must_use]
     pub const fn id(self) -> &'static str {
         self.profile().id
     }
 
-    /// Its official name.
+    /// Returns the system's official name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         self.profile().name
     }
 
-    /// Whether its nodes have this field.
+    /// Returns whether the system's nodes support this attribute.
     #[must_use]
     pub const fn has(self, attribute: Attribute) -> bool {
         let mut rest = self.profile().attributes;
@@ -93,7 +94,7 @@ impl System {
         false
     }
 
-    /// Its settings that are modelled.
+    /// Returns the system's options that Quorate models.
     #[must_use]
     pub const fn options(self) -> &'static [OptionWord] {
         self.profile().options
@@ -116,12 +117,13 @@ impl System {
         matches!(self.profile().design, Design::Election)
     }
 
-    /// Whether something other than the servers chooses the primary.
+    /// Returns whether an external agent, instead of the servers, chooses the primary.
     pub(in crate::survive) const fn fails_over(self) -> bool {
         matches!(self.profile().design, Design::Failover)
     }
 
-    /// Whether its arbiters form a consensus service.
+    /// Returns whether the system relies on a separate consensus service, such as Kafka's controller, whose members
+    /// are modelled as arbiters.
     pub(in crate::survive) const fn has_controller(self) -> bool {
         matches!(self.profile().arbiters, Arbiters::Controller(_))
     }

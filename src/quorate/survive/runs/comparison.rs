@@ -1,4 +1,4 @@
-//! What a change of settings has done to acknowledged writes.
+//! Describes how a change of settings affects the loss of acknowledged writes.
 
 use super::FORESEEN_MAX;
 use super::figures::{finished, lost_writes};
@@ -8,16 +8,16 @@ use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster};
 use crate::survive::table::{Row, Survey, first_loss};
 
-/// Paragraphs that take the place of [`Survey::data`]: the row that lost a write, or now loses one, before and after.
-/// `None` if there is no such row, or unless the two clusters differ in their options alone.
+/// Returns paragraphs to show instead of [`Survey::data`]. They compare a row that loses writes under the old or
+/// the new settings. Returns `None` if there is no such row, or if the change is not limited to options.
 #[doc(hidden)]
 #[must_use]
 pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2]) -> Option<Vec<Words>> {
     let is_retuned = (old.system, &old.nodes) == (new.system, &new.nodes)
         && (old.options != new.options || old.partitions != new.partitions);
     let row = first_loss(&before.rows).or(first_loss(&after.rows)).filter(|_| is_retuned)?;
-    // The model has time-outs of its own, so equal counts do not mean that a setting does nothing; and counts on two
-    // scales of time cannot be compared.
+    // The simulation uses its own timeouts, so equal counts do not show that a setting has no effect. Counts from
+    // runs with different time scales cannot be compared.
     let is_same_scale =
         old.system.descriptor().model.time_scale.is_none_or(|id| old.options.get(id) == new.options.get(id));
     let (was, is) = (how(old, row)?, how(new, row)?);
@@ -36,13 +36,13 @@ pub fn compare_settings([(old, before), (new, after)]: [(&Cluster, &Survey); 2])
     Some([heading, was, is].into_iter().chain(other).collect())
 }
 
-/// The number of acknowledged writes that the run of a row loses.
+/// Simulates a table row and counts the acknowledged writes that are lost.
 fn count(cluster: &Cluster, row: &Row) -> Option<usize> {
     let run = cluster.run(&row.steps, row.leader).ok().filter(|_| cluster.nodes.len() <= FORESEEN_MAX)?;
     Some(lost_writes(&*finished(&run)))
 }
 
-/// For how long the case of a row loses writes, or else whether it does.
+/// Describes the period in which a row's failures lose writes or, if there is none, its durability verdict.
 fn how(cluster: &Cluster, row: &Row) -> Option<Words> {
     let analysis = Analysis::of(cluster).ok()?;
     let Durability { loses, verdict, .. } = analysis.durability(&row.steps);

@@ -1,4 +1,4 @@
-//! Translates the steps of a row into the faults of its run.
+//! Translates the failure steps of a table row into simulator faults.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
 use crate::sim::{FaultSpec, FaultType, Shutdown};
@@ -6,11 +6,12 @@ use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Loss, Step};
 use crate::survive::simulation::{Cast, LAG, MergedController, NEAR, SETTLE};
 
-/// How long a controller that never has a quorum runs anyway, because the protocols need it to start.
+/// How long a simulated controller runs even if it never has a quorum, because the protocols need it in order to start.
 const STARTUP: Span = Span::ms(700);
 
 impl Cluster {
-    /// The nodes that alone have the write which the run of a single step loses; none if it loses none.
+    /// Returns the only nodes that store an acknowledged write that the failure can lose. The result is empty if no
+    /// write is lost, or if there is not exactly one failure step.
     pub(super) fn sole_holders(&self, steps: &[Step], leader: Option<usize>) -> Vec<usize> {
         let holders =
             self.checked_rule().ok().filter(|_| steps.len() == 1).and_then(|rule| rule.sole_holders(steps));
@@ -18,13 +19,14 @@ impl Cluster {
         holders.filter(|holders| leader.is_none_or(|leader| leader == holders[0])).unwrap_or_default()
     }
 
-    /// Whether a write is lost only if replication lags. A primary that is cut off needs no lag to lose its own.
+    /// Returns whether the write is only lost if replication lags. An isolated primary loses its own writes without
+    /// any lag.
     pub(super) fn lags(&self, steps: &[Step], holders: &[usize]) -> bool {
         holders.len() > 1 || holders.first().is_some_and(|holder| self.lost(steps).contains(holder))
     }
 
-    /// The faults of some steps. A node that is not running is down from the start. Just before the first step,
-    /// nothing that the `holders` send reaches another copy.
+    /// Builds the simulator faults for `steps`. Nodes that are not running crash at time zero. To simulate
+    /// replication lag, messages from the `holders` to other replicas are dropped just before the first step.
     pub(super) fn faults(&self, steps: &[Step], holders: &[usize], cast: &Cast) -> Vec<FaultSpec> {
         let mut faults = cast.setup.clone();
         let mut down = NodeSet::EMPTY;
@@ -36,7 +38,7 @@ impl Cluster {
         }
         let mut crash = |nodes: NodeSet, from, shutdown, faults: &mut Vec<FaultSpec>| {
             for node in nodes.minus(down).iter() {
-                // Cassandra's write is gone when the nodes that had it are replaced by empty ones.
+                // In Cassandra, the write is only lost once the nodes that stored it are replaced by empty nodes.
                 let amnesia = self.system.has_token_ring() && holding.contains(node);
                 let (kind, until) =
                     (FaultType::Crash { node, amnesia, shutdown }, amnesia.then(|| at(2 * SETTLE.0)));
@@ -64,7 +66,7 @@ impl Cluster {
         faults
     }
 
-    /// The network faults of a loss.
+    /// Returns the network faults that simulate a failed link or an isolated node.
     fn cuts(&self, loss: Loss, cast: &Cast) -> Vec<FaultType> {
         match loss {
             Loss::Isolation(node) if self.system.fails_over() => {
@@ -86,7 +88,8 @@ impl Cluster {
         }
     }
 
-    /// Cuts a merged controller off from the servers that cannot use it, and crashes it when its quorum is lost.
+    /// Builds the faults for the one simulated node that represents all controllers. It is cut off from the servers
+    /// that cannot use it, and crashes when the controllers lose their quorum.
     fn controller_faults(&self, steps: &[Step], cast: &Cast) -> Vec<FaultSpec> {
         let Some(MergedController { cut_off }) = &cast.controller else { return Vec::new() };
         let (node, mut faults) = (NodeId::at(cast.nodes.len()), Vec::new());

@@ -1,4 +1,4 @@
-//! What the clients of a run notice of its losses.
+//! Measures how the failures in a simulated run affect its clients.
 
 use crate::model::{Span, Time};
 use crate::scenario::{Scenario, Words, words};
@@ -6,21 +6,21 @@ use crate::sim::{Cluster, Progress};
 use crate::survive::model::phrases;
 use crate::verdict::RunSummary;
 
-/// Plays a scenario to its end.
 pub(super) fn finished(scenario: &Scenario) -> Box<dyn Cluster> {
     let mut run = scenario.run();
     while run.advance(u32::MAX) == Progress::Running {}
     run
 }
 
-/// The writes of a finished run that succeeded: the time of each reply, and how long it took.
+/// Returns the reply time and latency of each successful write in a finished run.
 pub(super) fn writes(run: &dyn Cluster) -> Vec<(Time, Span)> {
     let summary = RunSummary::of(run);
     let writes = summary.requests.iter().filter(|request| request.is_write());
     writes.filter_map(|write| write.succeeded().map(|at| (at, at - write.operation.called))).collect()
 }
 
-/// Whether a finished run still takes writes in the end, even if a client that is sent to a lost primary is stuck.
+/// Returns whether the cluster accepts writes at the end of a finished run, even if a client is stuck on a failed
+/// primary.
 pub(super) fn keeps_writing(run: &dyn Cluster) -> bool {
     let calm = run.plan().calm_from(run.end());
     writes(run).iter().any(|(at, _)| *at > calm) && !RunSummary::of(run).ends_in_outage()
@@ -31,7 +31,8 @@ pub(super) fn lost_writes(run: &dyn Cluster) -> usize {
     RunSummary::of(run).lost_values().len()
 }
 
-/// How long writes pause in a finished run, how long one takes, and how many are lost; `None` if it has no clients.
+/// Describes the write outage, write latency and number of lost writes in a finished run. Returns `None` if the run
+/// has no clients.
 #[must_use]
 pub fn figures(run: &dyn Cluster) -> Option<Words> {
     run.plan().clients.first()?;

@@ -1,4 +1,4 @@
-//! Gives a run the names and sites of its cluster, and reads edited sites back.
+//! Copies a cluster's names and sites into its scenario, and copies edited sites back.
 
 use super::names;
 use crate::model::{self, NODES_MAX, Site, SpanRange};
@@ -8,7 +8,7 @@ use crate::survive::model::{Cluster, Latency};
 use crate::survive::simulation::Cast;
 
 impl Cluster {
-    /// The cluster with the sites and latencies that one of its runs was given.
+    /// Returns the cluster with the sites and latencies of `run`, which is an edited scenario of this cluster.
     pub(crate) fn with_sites_of(&self, run: &Scenario) -> Self {
         let (mut cluster, fitted, (boxes, _)) = (self.clone(), self.fitted(), self.boxes());
         let Some(nodes) = self.nodes_in(run) else { return cluster };
@@ -64,12 +64,12 @@ impl Cluster {
         }
     }
 
-    /// Whether the boxes of a run are racks, because there is only one data centre.
+    /// Returns whether the diagram groups nodes by rack instead of by site, because there is only one data centre.
     fn shows_racks(&self) -> bool {
         self.sites.len() <= 1 && self.nodes.iter().any(|node| !node.rack.is_empty())
     }
 
-    /// The names of the boxes, and the box of each node.
+    /// Returns the names of the diagram's groups (sites or racks), and each node's group index.
     fn boxes(&self) -> (Vec<String>, Vec<Option<usize>>) {
         if !self.shows_racks() {
             return (self.sites.clone(), self.nodes.iter().map(|node| node.site).collect());
@@ -81,7 +81,8 @@ impl Cluster {
         (racks.into_iter().map(|rack| rack.name).collect(), places)
     }
 
-    /// Names that are valid in a scenario: for the nodes, then the boxes, and then a merged controller.
+    /// Returns names that are valid in a scenario, for the nodes, then the diagram's groups, and then a merged
+    /// controller.
     fn fitted(&self) -> Vec<String> {
         let (boxes, _) = self.boxes();
         let mut all = names::shortened(self.nodes.iter().map(|node| node.name.as_str()).collect());
@@ -92,7 +93,8 @@ impl Cluster {
         fitted_names(all.into_iter())
     }
 
-    /// The nodes that a run simulates, as in [`Cast::nodes`]. `None` if it is not a run of this cluster.
+    /// Returns the nodes that `run` simulates, as in [`NodeMapping::nodes`], or `None` if it is not a run of this
+    /// cluster.
     pub(super) fn nodes_in(&self, run: &Scenario) -> Option<Vec<usize>> {
         let (last, others) = run.names.split_last().filter(|_| self.nodes.len() <= NODES_MAX)?;
         let fitted = self.fitted();
@@ -101,7 +103,7 @@ impl Cluster {
         names.iter().map(|name| fitted[..self.nodes.len()].iter().position(|own| own == name)).collect()
     }
 
-    /// Gives a run the names, sites and latencies.
+    /// Copies the cluster's names, sites and latencies into `run`.
     pub(super) fn place(&self, run: &mut Scenario, cast: &Cast) {
         let (names, (boxes, places)) = (self.fitted(), self.boxes());
         let boxes = &names[self.nodes.len()..][..boxes.len()];

@@ -1,5 +1,5 @@
-//! The runs that show the rows of a table. A run is a model: a protocol of the playground with the cluster's votes,
-//! sites and names. It is never the system itself, and its title says so.
+//! Builds the simulations that illustrate the rows of a failure table. Each uses one of the playground's protocols
+//! with the cluster's votes, sites and names. It only approximates the real system, as its title makes clear.
 
 crate::model::translations!(crate::survive::runs);
 
@@ -26,18 +26,18 @@ use crate::survive::simulation::{Cast, LAG, NEAR, SETTLE, reason};
 use crate::survive::table::{Group, Row, first_loss};
 use std::sync::Arc;
 
-/// The most nodes of a run that is played before it opens. More would hold up the page.
+/// The maximum number of nodes for which a run is simulated before it is opened. A larger run would block the page.
 const FORESEEN_MAX: usize = 15;
-/// The maximum number of rows that are tried to find one with a run.
+/// The maximum number of failure table rows that are tried when looking for one that can be simulated.
 const TRIED_MAX: usize = 12;
 
 impl Cluster {
-    /// The run in which these steps happen, while this node leads. Without one, a node that is lost leads, as that is
-    /// the worse case. In Redis, MySQL, Patroni and Kafka, the first server always does. If a single step can lose an
-    /// acknowledged write, the run loses one. The run shows the case in which all of the cluster's assumptions hold.
+    /// Builds a scenario in which `steps` happen while `leader` leads. By default, a failing node leads, because
+    /// that is the worse case. In Redis, MySQL, Patroni and Kafka, the first server always leads. If a single step
+    /// can lose an acknowledged write, the run loses one. All of the cluster's assumptions are taken to hold.
     ///
     /// # Errors
-    /// The reason why there is no such run, as a sentence.
+    /// Returns a sentence that explains why the steps cannot be simulated.
     pub fn run(&self, steps: &[Step], leader: Option<usize>) -> Result<Scenario, Words> {
         self.check().map_err(reason)?;
         if self.nodes.len() > NODES_MAX {
@@ -72,14 +72,14 @@ impl Cluster {
         models::contradiction(self, &cast, &run, steps).map_or(Ok(run), Err)
     }
 
-    /// The scenario with which the cluster opens: the run of the row that loses `lost`, or else of the most informative
-    /// row that has a run.
-    /// If the cluster has no runs, the scenario only carries it.
+    /// Returns the scenario to show when the cluster is opened. It simulates the table row labelled `lost`, or else
+    /// the most informative row that can be simulated. If the cluster cannot be simulated, the result is a
+    /// placeholder scenario that contains it.
     #[must_use]
     pub fn opening(&self, lost: Option<&Words>) -> Scenario {
         let calm = self.run(&[], None);
         let rows = if calm.is_ok() { self.survey().rows } else { Vec::new() };
-        // The loss of everything tells nothing.
+        // A row in which all nodes fail is not informative.
         let leaves_some = |row: &&Row| self.lost(&row.steps).len() < self.nodes.len();
         let of_site = |row: &&Row| row.group == Group::Sites && leaves_some(row);
         let stops = |row: &&Row| row.outcome.writes == Answer::No && leaves_some(row);
@@ -103,7 +103,8 @@ impl Cluster {
         })
     }
 
-    /// The index of the row whose run a scenario is. The loss of a site is also one of some nodes, and comes first.
+    /// Returns the index of the table row that `run` simulates. A site failure is preferred over the equivalent row
+    /// of node failures.
     #[must_use]
     pub fn shown(&self, run: &Scenario, rows: &[Row]) -> Option<usize> {
         let fitting = (0..rows.len()).filter(|row| self.shows(run, &rows[*row]));
@@ -115,7 +116,7 @@ impl Cluster {
         fitting.min_by_key(|row| (has_other_text(&rows[*row]), rows[*row].group != Group::Sites))
     }
 
-    /// Whether a scenario is the run of a row.
+    /// Returns whether `run` simulates this table row.
     #[must_use]
     pub fn shows(&self, run: &Scenario, row: &Row) -> bool {
         let Some(nodes) = self.nodes_in(run) else { return false };
@@ -132,12 +133,13 @@ impl Cluster {
         (self.system.descriptor().model.cast)(self, steps, leader)
     }
 
-    /// Whether a scenario is the run of a row, so that its text is the row's answer. The text of a lesson is its author's.
+    /// Returns whether `run` simulates a table row and has no story, in which case its description is generated
+    /// instead of written by an author.
     pub(crate) fn is_answered_in(&self, run: &Scenario) -> bool {
         run.story.is_empty() && self.shown(run, &self.survey().rows).is_some()
     }
 
-    /// What holds after some steps, and how a write is lost if one is; `None` if there are no steps.
+    /// Describes the availability and any data loss after `steps`, or returns `None` if there are no steps.
     fn answer(&self, steps: &[Step]) -> Option<Words> {
         let analysis = steps.first().and_then(|_| Analysis::of(self).ok())?;
         let (Assessment { finding, doubts, .. }, data) = (analysis.assess(steps), analysis.durability(steps));
@@ -151,7 +153,7 @@ impl Cluster {
         let lost = phrases::in_turn(
             steps.iter().map(|step| phrases::all_of(step.losses.iter().map(name).collect())).collect(),
         );
-        // This is a caption, so the details are left to the row.
+        // This text is a caption, so it leaves the details to the table row.
         let (verdict, why) = (finding.verdict.words(self.system), finding.why(self, steps));
         let verdict =
             if doubts == 0 { verdict } else { words!("{verdict}, if the assumptions hold", verdict) };
@@ -165,14 +167,15 @@ impl Cluster {
     }
 }
 
-/// The moment from which the run of a row shows its answer.
+/// Returns the time from which the simulation of a failure table row shows that row's outcome.
 #[must_use]
 pub fn settled(run: &Scenario) -> Time {
     Time(run.duration.0.saturating_sub(run.start.0 * 2 / 5))
 }
 
-/// The moment at which the run of a row opens: when it has settled and a write has just succeeded, if one does. At
-/// others, the picture would show a quorum that is still being gathered.
+/// Returns the time at which to open the simulation of a failure table row. This is the first successful write in
+/// the steady state, or the start of the steady state if no write succeeds. At other times, the diagram would show
+/// a quorum that is still being gathered.
 #[must_use]
 pub fn best_moment(run: &Scenario) -> Time {
     let (from, mut played) = (settled(run), run.run());
@@ -193,7 +196,7 @@ fn slow_down(run: &mut Scenario, pace: u64) {
     run.clients.iter_mut().for_each(|client| client.retry = longer(client.retry));
 }
 
-/// Why a scenario that only carries a cluster has no run; `None` for any other.
+/// Explains why the cluster in a placeholder scenario cannot be simulated. Returns `None` for any other scenario.
 pub(crate) fn lacks_run(scenario: &Scenario) -> Option<Words> {
     let is_bare = scenario.weights.len() == 1 && scenario.names.is_empty() && scenario.clients.is_empty();
     let cluster = scenario.cluster.as_deref().filter(|_| is_bare)?;

@@ -1,4 +1,4 @@
-//! Completes the scenario that a system provides, and checks it against the table.
+//! Completes the scenario that models a real system, and checks that its simulation agrees with the failure table.
 
 use super::figures::{finished, keeps_writing, lost_writes};
 use crate::model::SettingValue;
@@ -10,7 +10,8 @@ use crate::survive::simulation::{Cast, has_cut, stakes};
 /// The number of seeds among which the run with the fewest leaders is chosen.
 const SEEDS: u64 = 8;
 
-/// The model of a cluster, without names, sites and faults. It lets the `holders` acknowledge a write alone.
+/// Builds a cluster's scenario without names, sites or faults. It allows the `holders` to acknowledge a write
+/// without other nodes.
 pub(super) fn of(
     cluster: &Cluster,
     cast: &Cast,
@@ -35,7 +36,7 @@ pub(super) fn of(
     Ok(run)
 }
 
-/// A run's text, followed by how the run differs from its cluster.
+/// Appends to `text` the ways in which the simulation differs from the real cluster.
 pub(super) fn with_differences(
     text: Words,
     cluster: &Cluster,
@@ -62,14 +63,14 @@ pub(super) fn with_differences(
     }
 }
 
-/// The names of the cluster's settings that its protocol lacks or only approximates.
+/// Lists the cluster's settings that the simulated protocol lacks or only approximates.
 fn gaps(Cast { gaps, .. }: &Cast) -> Option<Words> {
     (!gaps.is_empty())
         .then(|| phrases::all_of(gaps.iter().map(|gap| phrases::name(&format!("`{gap}`"))).collect()))
 }
 
-/// A seed with which nodes that reach each other do not elect themselves at the same moment. They can in the model if
-/// two quorums need not meet, whereas corosync agrees on the members first.
+/// Finds a seed with which connected nodes do not elect themselves at the same time. This can happen in the
+/// simulation if quorums need not overlap, whereas corosync agrees on the membership first.
 pub(super) fn seed_without_rivals(run: &Scenario) -> u64 {
     let rule = run.rule();
     if run.entry.id != "raft" || apart(&rule, 0, &rule, 0).is_none() {
@@ -83,8 +84,8 @@ pub(super) fn seed_without_rivals(run: &Scenario) -> u64 {
     (run.seed..run.seed + SEEDS).min_by_key(troubles).unwrap_or(run.seed)
 }
 
-/// Explains why a run ends differently from its row, if it does. That can happen after a link failure, or if the
-/// protocol lacks a setting, so these runs are played to the end.
+/// Explains why a simulation's outcome differs from its failure table row, if it does. That can happen after a link
+/// failure, or if the simulated protocol lacks a setting, so those simulations are run to the end.
 pub(super) fn contradiction(cluster: &Cluster, cast: &Cast, run: &Scenario, steps: &[Step]) -> Option<Words> {
     let (writes, system) = (cluster.assumed_outcome(steps).writes, cluster.system.name());
     let gaps = gaps(cast).filter(|_| !steps.is_empty() || writes == Answer::No);

@@ -1,13 +1,13 @@
-//! The names of nodes in a picture, which has less room than a table.
+//! Shortens node names for the diagram, which has less space than a table.
 
-/// The most letters with which names stay whole.
+/// Names are only shortened if one has more than this many characters.
 const WHOLE_MAX: usize = 10;
-/// The fewest bytes that are left of a name.
+/// The minimum length of a shortened name.
 const LEFT_LEAST: usize = 4;
-/// What stands between the words of a name.
 const JOINTS: [char; 5] = ['-', '_', '.', ':', ' '];
 
-/// Long names without the words with which all of them begin and end: `dub-01` for `etcd-prod-dub-01.internal`.
+/// Removes the leading and trailing words that all names share, if the names are long. For example,
+/// `etcd-prod-dub-01.internal` becomes `dub-01`.
 pub(super) fn shortened(mut names: Vec<&str>) -> Vec<&str> {
     let is_long =
         |names: &[&str]| names.len() > 1 && names.iter().any(|name| name.chars().count() > WHOLE_MAX);
@@ -22,7 +22,7 @@ pub(super) fn shortened(mut names: Vec<&str>) -> Vec<&str> {
     names
 }
 
-/// What is left of each name, if that still is one for all.
+/// Applies `strip` to every name, or returns `None` if any result is not a usable name.
 fn cut<'a>(names: &[&'a str], left: impl Fn(&'a str) -> Option<&'a str>) -> Option<Vec<&'a str>> {
     let is_name = |name: &&str| name.len() >= LEFT_LEAST && name.contains(char::is_alphabetic);
     names.iter().map(|name| left(name).filter(is_name)).collect()

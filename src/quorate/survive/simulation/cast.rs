@@ -4,11 +4,11 @@ use crate::model::{NodeId, NodeSet};
 use crate::sim::FaultSpec;
 use crate::survive::model::Cluster;
 
-/// The nodes that take part in a run.
+/// Selects the cluster's nodes that are simulated, and maps them to simulator IDs.
 pub(in crate::survive) struct Cast {
     /// The indices of the simulated nodes in the cluster, in the order of their IDs in the run.
     pub nodes: Vec<usize>,
-    /// One more node, with the last ID, if the cluster's store or controller has several members.
+    /// An extra simulated node with the last ID. It exists if the cluster's store or controller has several members.
     pub controller: Option<MergedController>,
     /// Faults that put the protocol into the state that the cluster describes.
     pub setup: Vec<FaultSpec>,
@@ -18,7 +18,8 @@ pub(in crate::survive) struct Cast {
 
 /// A single node that represents all arbiters of a cluster.
 pub(in crate::survive) struct MergedController {
-    /// The servers that cannot use it, at the start and after each step. The list ends when the quorum is lost.
+    /// The servers that cannot reach the controller, initially and after each step. The list ends when the
+    /// controller loses its quorum.
     pub cut_off: Vec<NodeSet>,
 }
 
@@ -42,7 +43,7 @@ impl Cast {
         NodeId::all(self.nodes.len()).filter(|id| test(self.nodes[id.index()])).collect()
     }
 
-    /// The IDs of those of these nodes that are simulated.
+    /// Maps cluster node indices to simulator IDs, skipping nodes that are not simulated.
     pub fn ids(&self, nodes: &[usize]) -> NodeSet {
         self.such(&|node| nodes.contains(&node))
     }

@@ -1,4 +1,4 @@
-//! The building blocks from which each system makes the scenario that simulates it.
+//! Shared code with which each system builds the scenario that simulates it.
 
 crate::model::translations!(crate::survive::simulation);
 
@@ -14,11 +14,11 @@ use crate::sim::Shutdown;
 use crate::survive::model::finding::Verdict;
 use crate::survive::model::{Cluster, Loss, Member, Outcome, Step};
 
-/// The time between two steps, in which the cluster settles.
+/// The time between two failure steps, during which the cluster stabilises.
 pub(super) const SETTLE: Span = Span::ms(1_000);
 /// The longest latency for which the protocols' default timeouts are sufficient.
 pub(super) const NEAR: Span = Span::ms(20);
-/// The time before a loss for which replication lags, in the run of a row that loses a write.
+/// How long replication lags before the failure, in a run that demonstrates a lost write.
 pub(super) const LAG: Span = Span::ms(200);
 
 /// Builds a scenario without names, sites and faults. The nodes in the last argument can acknowledge a write alone.
@@ -27,15 +27,15 @@ type Build = fn(&Cluster, &Cast, &[Step], &[usize]) -> Result<Scenario, Words>;
 /// How a system is simulated.
 pub(super) struct Model {
     pub build: Build,
-    /// Chooses the nodes that take part in the run of these steps, with this initial leader.
+    /// Chooses which of the cluster's nodes to simulate, given the failure steps and the index of the initial leader.
     pub cast: fn(&Cluster, &[Step], Option<usize>) -> Cast,
-    /// How the run of these steps differs from the real system.
+    /// Describes how the simulation of the given failure steps differs from the real system, if it does.
     pub caveat: fn(&Cluster, &Scenario, &[Step]) -> Option<Words>,
     /// Whether the real system relays messages around a failed link, which no model does.
     pub relays: bool,
     /// The kind of fault that represents a clean shutdown.
     pub shutdown: Shutdown,
-    /// The option relative to which the run's timeouts are scaled.
+    /// The name of the cluster option, if any, relative to which the simulation's timeouts are scaled.
     pub time_scale: Option<&'static str>,
 }
 
@@ -53,12 +53,13 @@ impl Model {
 }
 
 impl Cluster {
-    /// The outcome of some steps if all assumptions hold, which is what a run shows.
+    /// Returns what the cluster can still do after the failure steps if all assumptions about it hold, which is the
+    /// case that a simulation shows.
     pub(super) fn assumed_outcome(&self, steps: &[Step]) -> Outcome {
         self.checked_rule().map_or(Verdict::Stops, |rule| rule.judge(steps).verdict).outcome(self.system)
     }
 
-    /// The nodes that a loss takes down.
+    /// Returns the nodes that go down when this component fails.
     pub(super) fn hit(&self, loss: Loss) -> Vec<usize> {
         match loss {
             Loss::Node(node) => self.lost_with(node),
@@ -67,18 +68,18 @@ impl Cluster {
         }
     }
 
-    /// The nodes that steps take down, in order.
+    /// Returns the nodes that go down during `steps`, in order.
     pub(super) fn lost(&self, steps: &[Step]) -> Vec<usize> {
         steps.iter().flat_map(|step| &step.losses).flat_map(|loss| self.hit(*loss)).collect()
     }
 
-    /// The factor by which a run's timeouts are longer than usual, as operators set them between distant sites.
+    /// Returns the factor by which the simulation lengthens the default timeouts, as operators do for distant sites.
     pub(super) fn pace(&self) -> u64 {
         self.latencies.iter().map(|latency| latency.delay.0.div_ceil(NEAR.0)).fold(1, u64::max)
     }
 }
 
-/// The votes that count.
+/// Returns each node's votes, or 0 for a node that does not count towards the quorum.
 pub(super) fn stakes(cluster: &Cluster) -> Vec<Stake> {
     let counts = |node: &Member| cluster.system.counts(node);
     cluster.nodes.iter().map(|node| Stake::new(if counts(node) { node.weight() } else { 0 })).collect()
@@ -93,12 +94,12 @@ pub(super) fn plain(protocol: &str, nodes: usize) -> Result<Scenario, Words> {
     Ok(Scenario::plain(entry.ok_or_else(|| words!("The protocols are not loaded."))?, nodes))
 }
 
-/// Small weights with the same majorities.
+/// Returns a quorum rule with small weights that has the same majorities as `stakes`.
 pub(super) fn majority(stakes: &[Stake]) -> Result<Rule, Words> {
     more_than((1, 2), stakes)
 }
 
-/// Small weights with the same quorums as "more than this share of the stakes".
+/// Returns a rule with small weights whose quorums are the sets with more than `parts / whole` of the total stake.
 pub(super) fn more_than((parts, whole): (u128, u128), stakes: &[Stake]) -> Result<Rule, Words> {
     let needed = Stake::new(stakes.iter().copied().sum::<Stake>().get() * parts / whole + 1);
     small_weights(stakes, &[needed]).ok_or_else(no_weights)
@@ -119,7 +120,7 @@ pub(super) fn no_weights() -> Words {
     )
 }
 
-/// A protocol in which every phase needs what a rule does.
+/// Builds a scenario for `protocol` in which every phase requires the quorum of `rule`.
 pub(super) fn ruled(protocol: &str, rule: &Rule) -> Result<Scenario, Words> {
     let run = plain(protocol, rule.nodes())?;
     let thresholds = vec![rule.threshold(0).0; run.thresholds.len()];
@@ -130,7 +131,7 @@ pub(super) fn voting(protocol: &str, stakes: &[Stake]) -> Result<Scenario, Words
     ruled(protocol, &majority(stakes)?)
 }
 
-/// The priorities, or their ranks if they are not whole.
+/// Returns the nodes' election priorities, or their ranks if any priority is fractional.
 pub(super) fn priorities(cluster: &Cluster) -> Vec<u16> {
     let all = || cluster.nodes.iter().map(|node| if node.arbiter { 1.0 } else { node.priority });
     if all().all(|priority| priority.fract() == 0.0) {
@@ -141,7 +142,7 @@ pub(super) fn priorities(cluster: &Cluster) -> Vec<u16> {
     all().map(rank).collect()
 }
 
-/// The reason why a rejected cluster has no run.
+/// Converts a validation error to a message in every language.
 pub(super) fn reason(refusal: Refusal) -> Words {
     Words::each(|lang| refusal.sentence(lang))
 }

@@ -1,4 +1,5 @@
-//! One folder for each system. `raft` and `failover` contain the rules that several systems share.
+//! The real systems that the fault-tolerance analysis supports, with one module each. `raft` and `failover` contain
+//! the rules that several systems share.
 
 pub(super) mod cassandra;
 mod cometbft;
@@ -22,7 +23,7 @@ use crate::survive::model::System;
 use crate::survive::model::profile::Profile;
 use crate::survive::simulation::Model;
 
-/// Everything that is specific to one system.
+/// Everything that the analysis knows about one system, including its quorum rule, input formats and simulation model.
 pub(super) struct Descriptor {
     pub profile: Profile,
     pub formats: &'static [Format],
@@ -32,16 +33,17 @@ pub(super) struct Descriptor {
     pub model: Model,
 }
 
-/// What to tell a user who provides Helm values, a manifest or a Compose file.
+/// The hint for a user who provides Helm values, a manifest or a Compose file instead of output from the running
+/// cluster.
 pub(super) struct Deployment {
-    /// Lower-case words that identify the system in such a file.
+    /// Lower-case words that identify the system in a deployment file.
     pub keywords: &'static [&'static str],
     /// The commands whose output describes the running cluster. Empty if the system has no importer.
     pub commands: &'static [&'static str],
 }
 
 impl System {
-    /// Every system.
+    /// All supported systems.
     pub const ALL: &[Self] = &[
         Self::Etcd,
         Self::ZooKeeper,

@@ -1,4 +1,5 @@
-//! Finds the single step that helps most, by trying steps and judging the clusters that they give.
+//! Finds the single change that most improves fault tolerance, by applying candidate changes and evaluating the
+//! resulting clusters.
 
 use super::rows::{Kind, Unit, noun};
 use super::weakness::{KINDS, Weakness};
@@ -11,20 +12,22 @@ use crate::survive::model::{Attribute, Cluster, Loss, Member, SITES_MAX};
 use serde_json::Value;
 use std::cmp::Reverse;
 
-/// The most nodes, unlike each other and the heaviest first, that are tried for a move or for other votes.
+/// The maximum number of nodes to try for each kind of change, such as a move or a new weight. The heaviest nodes
+/// are tried first, and equivalent nodes are skipped.
 const TRIED_MAX: usize = 16;
 
-/// A step that makes a cluster survive more.
+/// A recommended change that improves a cluster's fault tolerance.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Advice {
-    /// The change, what it gains and what it makes worse.
+    /// A description of the change, its benefit and its drawbacks.
     pub text: Words,
-    /// The cluster after the step.
+    /// The cluster with the change applied.
     pub cluster: Cluster,
 }
 
-/// A change to one option or node. A site that the cluster does not have yet is a new one.
+/// A change to one option or node that might improve fault tolerance. Nodes and sites are given by index, and the
+/// next unused site index creates a new site.
 #[derive(Clone)]
 enum Change {
     Set(&'static str, Value),
@@ -39,7 +42,9 @@ enum Change {
     Reweigh(usize, u128),
 }
 
-/// What is weak, as numbers of which less is better, the most important first.
+/// A cluster's weaknesses in order of importance, where lower is better. The elements are whether it is
+/// unavailable; how many nodes, racks and sites are single points of failure; whether it relies on fencing; and
+/// `usize::MAX` minus the fewest crashes that stop writes.
 type Score = [usize; 6];
 
 fn score(weak: &Weakness) -> Score {
@@ -59,7 +64,7 @@ pub(super) fn best(
     let helps = |change: Change| {
         let changed = change.apply(cluster);
         let after = score(&Weakness::of(changed.rule().ok()?.as_ref(), &rows::parts(&changed)));
-        // Where nothing works, everything is fatal, and the counts say nothing.
+        // If the cluster is already unavailable, every failure counts as fatal, so the other counts are meaningless.
         let is_no_worse =
             after[0] < before[0] || after.iter().zip(&before).all(|(after, before)| after <= before);
         (is_no_worse && after < before && after[0] == 0).then_some((after, change))
@@ -72,13 +77,14 @@ pub(super) fn best(
     helpful.into_iter().find_map(|(after, change)| {
         let changed = change.apply(cluster);
         let rule = changed.checked_rule().ok()?;
-        // A rack is a list of nodes, which the change may have made out of date; the score has counted racks.
+        // Skip racks, because the change may have altered their node lists and the score already covers them.
         let keeps = |unit: &&Unit| unit.kind == Kind::Rack || rule.judge(&[unit.lost()]).verdict.writes();
         let is_as_available = || {
             availability::unavailable(&changed, rule.as_ref())
                 <= unavailable.map(|share| share * (1.0 + 1e-9))
         };
-        // What two_node gains in availability, it gains by letting both sides go on. The advice names that price.
+        // `two_node` gains availability only by letting both sides of a partition continue, so removing it may
+        // reduce availability. The advice states that cost.
         let is_safer = weak.rests_on_fencing && !rule.rests_on_fencing();
         (survived.iter().all(keeps) && (is_safer || is_as_available())).then(|| {
             let (step, gain) = (change.words(cluster, &changed), gain(before, after));
@@ -87,7 +93,8 @@ pub(super) fn best(
     })
 }
 
-/// The changes to try. Of those that help equally, the first is taken, so the cheaper ones come first.
+/// Returns the cluster changes that might improve fault tolerance. Cheaper changes come first, because the first of
+/// several equally good changes is recommended.
 fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) -> Vec<Change> {
     let (system, likeness) = (cluster.system, cluster.likeness(rule));
     let mut nodes: Vec<usize> = (0..cluster.nodes.len()).collect();
@@ -108,7 +115,7 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
         |node: usize| cluster.nodes[node].learner || cluster.nodes[node].arbiter && !system.fails_over();
     changes.extend(such(&is_partial).into_iter().map(Change::Promote));
     let has_sites = cluster.nodes.iter().any(|node| node.site.is_some());
-    // A new data centre of Cassandra takes replicas of its own, which is more than one step.
+    // A new Cassandra data centre needs its own replicas, which is more than a single change.
     let may_grow = !system.has_token_ring() && cluster.sites.len() < SITES_MAX;
     let places: Vec<Option<usize>> = match has_sites {
         true => (0..cluster.sites.len() + usize::from(may_grow)).map(Some).collect(),
@@ -144,7 +151,7 @@ fn changes(cluster: &Cluster, rule: &dyn Rule, units: &[Unit], weak: &Weakness) 
     };
     for node in such(&has_weights) {
         let own = cluster.nodes[node].weight();
-        // The most that a node can have if the others are to go on without it.
+        // The largest weight that this node can have while the other nodes still form a quorum without it.
         let dispensable =
             (total - own).saturating_sub(1) / if system.service() == Service::Blocks { 2 } else { 1 };
         let next = cluster.nodes.iter().map(Member::weight).filter(|other| *other < own).max();
@@ -172,7 +179,7 @@ impl Change {
         }
         if matches!(self, Self::AddDevice(_) | Self::Add(_) | Self::AddToRack(..)) {
             changed = changed.add(self.site());
-            // Both describe the cluster as it was.
+            // Both options depend on the old number of nodes.
             changed.options.remove("two_node");
             changed.options.remove("expected_votes");
         }
@@ -236,7 +243,7 @@ impl Change {
     }
 }
 
-/// The most important thing that has become better.
+/// Describes the most important improvement in fault tolerance from `before` to `after`.
 fn gain(before: Score, after: Score) -> Words {
     match (0..before.len()).find(|index| after[*index] < before[*index]) {
         Some(0) => words!("the cluster accepts writes"),

@@ -1,7 +1,7 @@
-//! How often writes are possible if each site is down independently of the others.
+//! Computes write availability, assuming that sites fail independently.
 //!
-//! The sum is over every set of sites that may be down. Sites that are alike are counted by number, and a branch ends
-//! as soon as the sites that are left cannot change its answer.
+//! The calculation sums over every set of failed sites. For equivalent sites, only the number of failures matters.
+//! A branch is pruned as soon as the remaining sites cannot change its result.
 
 use crate::scenario::{Words, words};
 use crate::survive::model::finding::Verdict;
@@ -9,11 +9,11 @@ use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Loss, Step};
 use std::collections::BTreeMap;
 
-/// The share of the time for which a site is down.
+/// The fraction of time for which each site is assumed to be down.
 pub(super) const SITE_DOWN: f64 = 0.01;
 const MINUTES_A_YEAR: f64 = 365.0 * 24.0 * 60.0;
 
-/// The share of the time without writes anywhere, if the cluster has sites.
+/// Returns the fraction of time during which no site accepts writes, or `None` if the cluster has no sites.
 pub(super) fn unavailable(cluster: &Cluster, rule: &dyn Rule) -> Option<f64> {
     let likeness = cluster.likeness(rule);
     let mut alike: BTreeMap<Vec<usize>, Vec<Loss>> = BTreeMap::new();
@@ -30,12 +30,13 @@ pub(super) fn unavailable(cluster: &Cluster, rule: &dyn Rule) -> Option<f64> {
         // An uncertain result counts as downtime, unless some data centre is certain to accept writes.
         !verdict.writes() && verdict != Verdict::ClientDepends
     };
-    // With `two_node`, a side that is too small for a quorum has one again when it shrinks further.
+    // With `two_node`, a side that is too small for a quorum becomes quorate again when it shrinks further.
     let is_monotone = !rule.rests_on_fencing();
     (!classes.is_empty()).then(|| chance(&stops, is_monotone, &classes, &mut Step::lose(Vec::new())))
 }
 
-/// The chance that writes stop, if `down` is down and the sites of `classes` may be.
+/// Returns the probability that writes stop, given that the sites in `down` have failed and each site in `classes`
+/// may fail.
 fn chance(stops: &dyn Fn(&Step) -> bool, is_monotone: bool, classes: &[Vec<Loss>], down: &mut Step) -> f64 {
     if (is_monotone || classes.is_empty()) && stops(down) {
         return 1.0;
@@ -59,7 +60,7 @@ fn chance(stops: &dyn Fn(&Step) -> bool, is_monotone: bool, classes: &[Vec<Loss>
 }
 
 pub(super) fn sentence(unavailable: f64) -> Words {
-    // Three digits after the nines, and rounded down, so that it is never 100 % by rounding.
+    // Show three digits after the nines, and round down so that rounding never produces 100%.
     let (mut scale, lost) = (1.0, unavailable * 100.0);
     while lost * scale < 100.0 && scale < 1e10 {
         scale *= 10.0;

@@ -1,4 +1,4 @@
-//! Summarises what the rows of a table mean for acknowledged writes.
+//! Summarises whether the failures in the table can lose acknowledged writes, and which settings would prevent that.
 
 use super::review::Case;
 use super::rows::Unit;
@@ -9,13 +9,14 @@ use crate::survive::model::durability::Remedy;
 use crate::survive::model::{Answer, Step, phrases};
 use serde_json::Value;
 
-/// "name to value", as part of an instruction.
+/// Formats an option as "name to value", to complete an instruction that starts with "Set".
 pub(super) fn setting(name: &str, value: &Value) -> Words {
     let shown = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     words!("{name} to {shown}", name, shown)
 }
 
-/// The system's remedy for lost writes, if it prevents or limits the loss in at least one case.
+/// Returns the system's recommended settings against lost writes, if they prevent or limit the loss in at least one
+/// case.
 pub(super) fn advice(analysis: &Analysis<'_>, units: &[Unit], rows: &[Row]) -> Option<Advice> {
     let before = &analysis.rule;
     let Remedy { options, effect } =
@@ -37,13 +38,14 @@ pub(super) fn advice(analysis: &Analysis<'_>, units: &[Unit], rows: &[Row]) -> O
     Some(Advice { text: words!("Set {settings}. {effect} {gain}", settings, effect, gain), cluster })
 }
 
-/// The row that shows best how a write is lost: that of a primary that is cut off, or else the first.
+/// Returns the row that best illustrates a lost write. Prefers a row in which the primary is isolated, and
+/// otherwise takes the first row that loses a write.
 pub(in crate::survive) fn first_loss(rows: &[Row]) -> Option<&Row> {
     let mut losing = rows.iter().filter(|row| row.loses_writes == Answer::Yes);
     losing.clone().find(|row| row.steps.iter().any(Step::isolates)).or_else(|| losing.next())
 }
 
-/// Whether any row loses an acknowledged write, and how.
+/// Describes whether any failure in the table loses an acknowledged write, and how.
 pub(super) fn sentence(analysis: &Analysis<'_>, rows: &[Row]) -> Words {
     if let Some(Row { lost, data_why: why, .. }) = first_loss(rows) {
         return words!("Acknowledged writes can be lost if you lose {lost}. {why}", lost = *lost, why = *why);

@@ -1,4 +1,4 @@
-//! The cases in which it matters that losses come one after another, or that nodes stop cleanly.
+//! Builds the table rows whose outcome depends on the order of the failures, or on whether nodes shut down cleanly.
 
 use super::rows::{Kind, Unit};
 use super::{Group, Row};
@@ -7,7 +7,7 @@ use crate::survive::model::analysis::Analysis;
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Loss, Step, phrases};
 
-/// The most rows for single things that stop cleanly.
+/// The maximum number of rows about the clean shutdown of a single node or site.
 const CLEAN_ROWS_MAX: usize = 2;
 
 pub(super) fn rows(analysis: &Analysis<'_>, units: &[Unit]) -> Vec<Row> {
@@ -17,7 +17,8 @@ pub(super) fn rows(analysis: &Analysis<'_>, units: &[Unit]) -> Vec<Row> {
     }
     let of = |kind| units.iter().filter(|unit| unit.kind == kind).collect::<Vec<_>>();
     let (mut nodes, sites) = (of(Kind::Node), of(Kind::Site));
-    // The lightest go first, and arbiters before others, so that what remains can go on for longest.
+    // Fail the lightest nodes first, and arbiters before data nodes, so that the cluster stays available for as
+    // long as possible.
     nodes.reverse();
     nodes.sort_by_key(|unit| match unit.losses[0] {
         Loss::Node(node) => (cluster.nodes[node].weight(), !cluster.nodes[node].arbiter),
@@ -54,7 +55,8 @@ fn writes(rule: &dyn Rule, steps: &[Step]) -> bool {
     rule.judge(steps).verdict.writes()
 }
 
-/// A long run of crashes that is survived, the same crashes at once, and the crash that ends it.
+/// Returns cases for a long sequence of crashes that the cluster survives, the same crashes all at once, and the
+/// sequence with one more, fatal crash.
 fn one_by_one(rule: &dyn Rule, nodes: &[&Unit]) -> Vec<Case> {
     let (mut chain, mut steps, mut rest) = (Vec::new(), Vec::new(), nodes.to_vec());
     let goes_on = |steps: &mut Vec<Step>, node: &Unit| {
@@ -78,7 +80,8 @@ fn one_by_one(rule: &dyn Rule, nodes: &[&Unit]) -> Vec<Case> {
     cases
 }
 
-/// Two things whose loss is survived in turn but not at once; and the other order, if that is not survived.
+/// Finds two failures that the cluster survives in sequence but not simultaneously. Also returns the reverse order
+/// if that order is fatal.
 fn both_ways(rule: &dyn Rule, units: &[&Unit], must_differ: bool) -> Vec<Case> {
     let survives = |a: &Unit, b: &Unit| writes(rule, &[a.lost(), b.lost()]);
     let pairs = units.iter().flat_map(|a| units.iter().map(move |b| [*a, *b]));
@@ -89,7 +92,7 @@ fn both_ways(rule: &dyn Rule, units: &[&Unit], must_differ: bool) -> Vec<Case> {
     }
 }
 
-/// What may stop cleanly but must not crash.
+/// Returns cases for nodes or sites whose clean shutdown the cluster survives, but whose crash it does not.
 fn clean(rule: &dyn Rule, nodes: &[&Unit], sites: &[&Unit]) -> Vec<Case> {
     let case = |units: &[&Unit]| {
         let steps = vec![Step::stop(together(units))];

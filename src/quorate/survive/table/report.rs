@@ -1,4 +1,4 @@
-//! The answers as JSON for programs.
+//! Serialises the results of the fault-tolerance analysis as JSON.
 
 use super::availability::SITE_DOWN;
 use super::rows::failing;
@@ -12,7 +12,8 @@ use crate::survive::model::durability::Durability;
 use crate::survive::model::{Answer, Cluster, Loss, Outcome, Step};
 use serde_json::{Value, json};
 
-/// The most cases that a row lists. Beyond that it has only their number, and each can be asked for as a step.
+/// The maximum number of failure cases that a row lists. A larger row reports only their count, but each case can
+/// still be queried separately.
 const CASES_MAX: usize = 25_000;
 
 fn word(answer: Answer) -> Value {
@@ -43,7 +44,7 @@ fn assumptions_json(all: &[Assumption], lang: Lang) -> Value {
 }
 
 impl Cluster {
-    /// What holds after some steps, with the numbers, and the same after each of them.
+    /// Returns JSON with the outcome and vote counts after all the failure steps, and after each step.
     pub(crate) fn after_json(&self, steps: &[Step], lang: Lang) -> Result<Value, Refusal> {
         let analysis = Analysis::of(self)?;
         let durability = analysis.durability_after_each(steps);
@@ -89,12 +90,12 @@ const fn verb(step: &Step) -> &'static str {
 }
 
 impl Survey {
-    /// The survey of this cluster as JSON.
+    /// Converts the analysis of `cluster` to JSON.
     ///
-    /// Each row has its `cases`: every loss of one or two things that it stands for, by name.
+    /// Each row has a `cases` field, which names every single or double failure that the row covers.
     ///
     /// # Panics
-    /// If the survey is that of a cluster with more nodes or sites.
+    /// Panics if the analysis was made for a cluster with more nodes or sites than `cluster`.
     #[must_use]
     pub fn to_json(&self, cluster: &Cluster, lang: Lang) -> Value {
         let availability = self.availability.as_ref().zip(self.unavailable).map(|(text, unavailable)| {

@@ -1,4 +1,4 @@
-//! Checks advice by recomputing the table with it applied.
+//! Finds the drawbacks of a recommended cluster change by recomputing the failure table with the change applied.
 
 use super::rows::{Unit, failing};
 use super::{Advice, Row};
@@ -7,13 +7,14 @@ use crate::survive::model::analysis::Analysis;
 use crate::survive::model::durability::Risk;
 use crate::survive::model::{Step, phrases};
 
-/// The number of cases in a row above which only its weakest case is recomputed.
+/// The maximum number of failure cases per table row that are re-evaluated when advice is checked. For a larger
+/// row, only the worst case is re-evaluated.
 const CASES_MAX: usize = 10_000;
 
-/// One of the cases that a row covers.
+/// One combination of failures that a table row covers.
 pub(super) struct Case<'a> {
     row: &'a Row,
-    /// What fails; empty if the row has no other case.
+    /// The nodes, racks, sites or links that fail. The list is empty if this case represents the whole row.
     units: Vec<&'a Unit>,
     pub steps: Vec<Step>,
 }
@@ -32,7 +33,7 @@ impl Case<'_> {
     }
 }
 
-/// The cases of all rows.
+/// Expands the table rows into their individual failure cases.
 pub(super) fn cases<'a>(units: &'a [Unit], rows: &'a [Row]) -> Vec<Case<'a>> {
     let mut all = Vec::new();
     for row in rows {
@@ -49,7 +50,8 @@ pub(super) fn cases<'a>(units: &'a [Unit], rows: &'a [Row]) -> Vec<Case<'a>> {
     all
 }
 
-/// Adds what the advice makes worse. Returns `None` if the changed cluster is invalid or accepts no writes.
+/// Appends the drawbacks of the change to the advice. Returns `None` if the changed cluster is invalid or accepts
+/// no writes.
 pub(super) fn with_drawbacks(
     advice: Advice,
     analysis: &Analysis<'_>,

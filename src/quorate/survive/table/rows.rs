@@ -1,4 +1,4 @@
-//! Judges every loss of one or two things, and folds the cases with the same answer into rows.
+//! Evaluates every single and double failure, and groups the cases with the same outcome into table rows.
 
 use super::weakness::Weakness;
 use super::{Group, Row};
@@ -11,9 +11,10 @@ use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Loss, Step, phrases};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most sites that each have a row of their own.
+/// The maximum number of sites for which each site gets its own row.
 const SITE_ROWS_MAX: usize = 5;
-/// The most cases of a row whose reasons are compared. A row with more always names its example.
+/// The maximum number of failure cases in a table row that are checked for having identical explanations. A larger
+/// row always presents its explanation as an example.
 const COMPARED_MAX: usize = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,19 +25,19 @@ pub(in crate::survive) enum Kind {
     Link,
 }
 
-/// One thing that can fail.
+/// A node, rack, site or link that can fail as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::survive) struct Unit {
     pub kind: Kind,
-    /// Its name in a question.
+    /// The name by which queries refer to this failure domain.
     pub name: String,
     pub losses: Vec<Loss>,
-    /// The site that it is, or is in; for a link, its ends.
+    /// The site indices of a link's two ends. For a node, rack or site, both elements are the index of its own site.
     sites: [Option<usize>; 2],
 }
 
 impl Unit {
-    /// Its name in a sentence.
+    /// Returns the name to use in sentences, such as "rack a".
     pub fn words(&self) -> Words {
         match self.kind {
             Kind::Node | Kind::Site => phrases::name(&self.name),
@@ -49,7 +50,7 @@ impl Unit {
         Step::lose(self.losses.clone())
     }
 
-    /// Whether its loss leaves nothing of a smaller unit to lose.
+    /// Returns whether the failure of this domain implies the failure of the smaller domain `other`.
     pub fn covers(&self, other: &Self) -> bool {
         match self.kind {
             Kind::Site => other.sites.contains(&self.sites[0]),
@@ -80,7 +81,7 @@ pub(super) fn parts(cluster: &Cluster) -> Vec<Unit> {
     units
 }
 
-/// The [`parts`], and the links between their sites.
+/// Returns all failure domains, which are the [`domains_without_links`] and the links between their sites.
 pub(super) fn units(cluster: &Cluster) -> Vec<Unit> {
     let mut units = parts(cluster);
     let sites: Vec<usize> =
@@ -96,20 +97,22 @@ pub(super) fn units(cluster: &Cluster) -> Vec<Unit> {
     units
 }
 
-/// The one or two units that fail in a case of a row.
+/// Returns the one or two domains that fail in a case, given their indices.
 pub(super) fn failing(units: &[Unit], [a, b]: [u16; 2]) -> Vec<&Unit> {
     [a].into_iter().chain((a != b).then_some(b)).map(|unit| &units[usize::from(unit)]).collect()
 }
 
-/// What the cases of a row have in common. Less is worse, so the assumptions for writes and for data are inverted.
+/// The key that groups failure cases into table rows: the availability verdict, the risk of data loss, and the
+/// assumptions on which each of the two depends. The assumption masks are inverted so that worse cases sort first.
 type Grade = (Verdict, Risk, [Doubts; 2]);
 
-/// The loss of two units, or of one, which then stands twice.
+/// The failure of one or two failure domains (nodes, racks, sites or links), with its outcome. For a single
+/// failure, both `domain_indices` are equal.
 #[derive(Clone, Copy)]
 struct Case {
     units: [u16; 2],
     verdict: Grade,
-    /// What the rule has to spare. It only picks the example, so it need not be exact.
+    /// The number of votes beyond the quorum. It is only used to choose the row's example, so it need not be exact.
     margin: f32,
 }
 
@@ -121,7 +124,7 @@ struct Table<'a> {
     rows: Vec<Row>,
 }
 
-/// The rows for losses at once.
+/// Builds the table rows for simultaneous failures.
 pub(super) fn rows(analysis: &Analysis<'_>, units: &[Unit], weak: &Weakness) -> Vec<Row> {
     use Kind::{Link, Node, Rack, Site};
     let (cluster, rule) = (analysis.cluster, analysis.rule.as_ref());
@@ -159,7 +162,8 @@ impl Table<'_> {
         units.into_iter().map(|unit| self.unit(unit).words()).collect()
     }
 
-    /// Judges a case. It is written into `step`, so that a long search need not allocate.
+    /// Applies the quorum rule to the failure of one or two domains. The failures are written into `step`, which is
+    /// reused to avoid allocations.
     fn judge(&self, [a, b]: [u16; 2], step: &mut Step) -> Finding {
         step.losses.clone_from(&self.unit(a).losses);
         if a != b {
@@ -171,7 +175,7 @@ impl Table<'_> {
     fn case(&self, units: [u16; 2], step: &mut Step) -> Case {
         let Finding { verdict, tally, .. } = self.judge(units, step);
         let verdict = if units[0] == units[1] { verdict } else { verdict.coarse() };
-        // Only with a known primary do cases that stop differ in what becomes of the data.
+        // Unavailable cases differ in their risk of data loss only if the system has a known primary.
         let steps = std::slice::from_ref(step);
         let risk = match self.cluster.system.fails_over() {
             true => Risk::of(self.cluster, self.analysis.data_rule(steps), steps),
@@ -233,7 +237,7 @@ impl Table<'_> {
         if let [cases] = folded.as_slice() {
             return self.push(group, any_two(kinds), cases);
         }
-        // For each unit, the indices of the verdicts in which it takes part.
+        // For each domain, collect the indices of the verdicts of the cases that involve it.
         let mut verdicts = vec![BTreeSet::new(); self.units.len()];
         for (index, cases) in folded.iter().enumerate() {
             for unit in cases.iter().flat_map(|case| case.units) {
@@ -248,7 +252,7 @@ impl Table<'_> {
                     |case: &Case| case.units.iter().any(|unit| self.unit(*unit).kind == own && decides(unit));
                 let (decided, rest): (Vec<Case>, Vec<Case>) = cases.iter().copied().partition(is_in);
                 let deciding: Vec<u16> = self.of_kind(own).into_iter().filter(decides).collect();
-                // The last verdict needs no more than one row, as that can say "any other".
+                // The last verdict needs only one row, because that row can say "any other".
                 let is_short = rest.is_empty() && deciding.len() <= phrases::NAMES_MAX;
                 if decided.len() > 1 && (!is_last || is_short) {
                     self.push(group, with_any(phrases::one_of(self.names(deciding)), other), &decided);
@@ -272,7 +276,8 @@ impl Table<'_> {
         }
     }
 
-    /// What is lost in each of two sets of cases, if all that parts them is whether the two things are together.
+    /// Returns row labels for two groups of double failures, if the groups differ only in whether the two failed
+    /// components share a site or rack.
     fn by_relation(&self, kinds: [Kind; 2], folded: &[Vec<Case>]) -> Option<[Words; 2]> {
         let [worse, better] = folded else { return None };
         let parted = |is_together: &dyn Fn(&Unit, &Unit) -> bool, [together, apart]: [Words; 2]| {
@@ -303,13 +308,15 @@ impl Table<'_> {
         }
     }
 
-    /// The rows for the most nodes that may be lost, and for one more, if those are more than two.
+    /// Adds rows for the largest tolerated number of node failures and for one failure more. Counts of two or fewer
+    /// are skipped.
     fn many_nodes(&mut self, fatal: &[usize]) {
         let alike = self.cluster.likeness(self.rule);
         let mut started = (0..alike.len()).filter(|node| self.cluster.nodes[*node].started);
         let are_alike = fatal.first().is_some_and(|first| started.all(|node| alike[node] == alike[*first]));
         for count in (fatal.len().saturating_sub(1)..=fatal.len()).filter(|count| *count > 2) {
-            // With a known primary, sets of the same size differ in whether they fail over and in what they lose.
+            // With a known primary, node sets of the same size differ in whether their failure causes a failover
+            // and in which writes are lost.
             let lost = match count < fatal.len() && !self.cluster.system.fails_over() || are_alike {
                 true => words!("any {count} nodes", count),
                 false => words!("{count} nodes: {names}", count, names = self.cluster.list(&fatal[..count])),
@@ -320,7 +327,7 @@ impl Table<'_> {
     }
 }
 
-/// The cases of each verdict, the worst first.
+/// Groups the cases by verdict, with the worst verdict first.
 fn by_verdict(cases: Vec<Case>) -> Vec<Vec<Case>> {
     let mut folded: BTreeMap<Grade, Vec<Case>> = BTreeMap::new();
     cases.into_iter().for_each(|case| folded.entry(case.verdict).or_default().push(case));

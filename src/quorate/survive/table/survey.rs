@@ -1,4 +1,4 @@
-//! The whole answer for a cluster: the table, the availability, what is weak and what would help.
+//! The complete fault-tolerance report for a cluster: the failure table, availability, weaknesses and advice.
 
 use super::rows::Unit;
 use super::weakness::Weakness;
@@ -11,24 +11,24 @@ use crate::survive::model::facts::Doubts;
 use crate::survive::model::finding::Verdict;
 use crate::survive::model::{Answer, Cluster, Outcome, Step, phrases};
 
-/// A part of the table.
+/// A section of the failure table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Group {
-    /// Nodes, lost at once.
+    /// One or more nodes fail at the same time.
     Nodes,
-    /// One site, or one rack.
+    /// One site or one rack fails.
     Sites,
-    /// One link between sites.
+    /// One link between sites fails.
     Links,
-    /// Two things at once, other than two nodes.
+    /// Two simultaneous failures, other than two node failures.
     Pairs,
-    /// Cases in which the order, or a clean stop, makes a difference.
+    /// Cases whose outcome depends on the order of the failures, or on a clean shutdown.
     Order,
 }
 
 impl Group {
-    /// The heading of the part.
+    /// Returns the heading of this section of the table.
     #[must_use]
     pub const fn name(self) -> Text {
         match self {
@@ -41,46 +41,50 @@ impl Group {
     }
 }
 
-/// Cases with the same answer.
+/// A row of the failure table, which groups the failure cases that have the same outcome.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The part of the table.
+    /// The section of the table that contains this row.
     pub group: Group,
-    /// What is lost, such as "any 2 nodes".
+    /// A description of what fails, such as "any 2 nodes".
     pub lost: Words,
-    /// The case that has the least to spare.
+    /// The failure steps of the row's worst case, which is the case with the fewest spare votes.
     pub steps: Vec<Step>,
-    /// The node that leads before that case, where it matters.
+    /// The index of the leader before the worst case, if the outcome depends on which node leads.
     pub leader: Option<usize>,
-    /// What the cluster can still do.
+    /// Whether the cluster can still elect a leader, serve reads and accept writes.
     pub outcome: Outcome,
     /// The entries of [`Cluster::assumptions`] on which the outcome or the loss of data depends.
     pub depends_on: Vec<String>,
-    /// Whether both sides of a split go on, in a system in which only one should.
+    /// Whether both sides of a partition stay active in a system that should allow only one.
     pub is_split_brain: bool,
-    /// The outcome in a few words.
+    /// A short text that says whether the cluster stays available after this row's failures.
     pub verdict: Words,
-    /// The verdict if the assumptions hold. If it depends on them, an asterisk refers to [`Survey::unless`].
+    /// The availability verdict if the assumptions about missing input hold. If the verdict depends on them, an
+    /// asterisk refers to [`FaultToleranceReport::assumptions_footnote`].
     pub likely: Words,
-    /// The reason, with the numbers of that case. It names the case unless it is true of all.
+    /// The explanation of the verdict, with the vote counts of the row's worst failure case. It names that case as
+    /// an example unless the explanation fits all cases in the row.
     pub why: Words,
-    /// Whether an acknowledged write can be lost. It depends where an operator would have to force a survivor, or where
-    /// only fencing protects the data. corosync has no data of its own.
+    /// Whether an acknowledged write can be lost. The answer is "depends" if an operator would have to force a
+    /// recovery, or if only fencing protects the data. It does not apply to corosync, which stores no data.
     pub loses_writes: Answer,
-    /// That answer in a few words; empty if the question does not apply.
+    /// A short text that says whether acknowledged writes can be lost. It is empty if the question does not apply
+    /// to the system.
     pub data: Words,
-    /// The same if the assumptions hold, like `likely`.
+    /// The short text about data loss if the assumptions hold, analogous to `assumed_verdict`.
     pub likely_data: Words,
-    /// How a write is lost, or what a forced recovery risks; otherwise empty.
+    /// An explanation of how a write is lost, or of the risk of a forced recovery. It is empty if neither applies.
     pub data_why: Words,
-    /// The cases of one or two losses that the row stands for, as indices of units; one loss has its index twice.
+    /// The single and double failures that the row covers, as indices of failure domains. A single failure repeats
+    /// its index.
     pub(in crate::survive) cases: Vec<[u16; 2]>,
     pub(super) doubts: Doubts,
     pub(super) severity: Severity,
 }
 
-/// How bad a row is if the assumptions hold, from the worst to the best.
+/// The severity of a row if the assumptions hold, ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Severity {
     Stops,
@@ -155,43 +159,44 @@ impl Row {
     }
 }
 
-/// What a cluster survives.
+/// A report on which failures a cluster survives.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Survey {
-    /// The system's rule with the numbers of this cluster, in one sentence.
+    /// A sentence that states the system's quorum rule with this cluster's numbers.
     pub rule: Words,
-    /// How many members are assumed to be running, and the command that checks it.
+    /// A sentence that says how many members are assumed to be running, and which command verifies this.
     pub premise: Words,
-    /// Settings that weaken a guarantee, and other limits of all results.
+    /// Warnings about settings that weaken a guarantee, and about other limitations that apply to all results.
     pub warnings: Vec<Words>,
-    /// The assumptions on which any row depends, and how to settle them.
+    /// A footnote that lists the assumptions on which any row depends, and how to verify them.
     pub unless: Option<Words>,
-    /// The table, sorted by group.
+    /// The rows of the failure table, sorted by failure category.
     pub rows: Vec<Row>,
-    /// What the results assume. Each of these is also one of the `notes`.
+    /// The assumptions behind the results. Each also appears in `notes`.
     pub assumptions: Vec<Assumption>,
     /// The assumptions, followed by remarks on the system and its recovery.
     pub notes: Vec<Words>,
-    /// How often writes are possible when whole sites fail; none without sites.
+    /// A description of write availability when whole sites fail, or `None` if the cluster has no sites.
     pub availability: Option<Words>,
-    /// What is weak, in one sentence; and in a second, that no single step helps, if so.
+    /// A sentence that describes the main weakness. A second sentence is added if no single change helps.
     pub weakness: Words,
-    /// The single change that improves availability most. Its text states what it makes worse.
+    /// The single change that improves availability most. Its text includes the drawbacks.
     pub advice: Option<Advice>,
-    /// Whether any row loses an acknowledged write, and how.
+    /// A summary of whether and how any failure in the table loses an acknowledged write.
     pub data: Words,
-    /// The settings with which fewer acknowledged writes are lost, and their price.
+    /// Settings that reduce the loss of acknowledged writes, with their drawbacks.
     pub data_advice: Option<Advice>,
-    /// The share of the time without writes.
+    /// The fraction of time during which the cluster accepts no writes.
     pub(in crate::survive) unavailable: Option<f64>,
-    /// How many nodes may crash at once, whichever they are; none if there are no writes to begin with.
+    /// The number of simultaneous node crashes that the cluster always tolerates, or `None` if it already accepts
+    /// no writes.
     pub(in crate::survive) tolerance: Option<usize>,
     pub(in crate::survive) units: Vec<Unit>,
 }
 
 impl Survey {
-    /// The indices of the rows, starting with the weakest.
+    /// Returns the indices of the failure table's rows, starting with the rows in which the fewest failures cause harm.
     #[doc(hidden)]
     #[must_use]
     pub fn weakest_first(&self) -> Vec<usize> {
@@ -202,9 +207,10 @@ impl Survey {
 }
 
 impl Cluster {
-    /// Finds out what the cluster survives.
+    /// Analyses which failures the cluster survives.
     ///
-    /// For a cluster that fails [`Cluster::check`], there are no rows, and the rule and the weakness are the refusal.
+    /// If the cluster fails [`Cluster::check`], the report has no rows, and its `rule` and `weakness` contain the
+    /// error message.
     #[must_use]
     pub fn survey(&self) -> Survey {
         let analysis = match Analysis::of(self) {
@@ -222,7 +228,7 @@ impl Cluster {
         notes.push(recovery_risk(self.system));
         let unavailable = availability::unavailable(self, rule);
         let checked = |advice| review::with_drawbacks(advice, &analysis, &units, &rows);
-        // The first node forms no cluster merely by starting: that takes a bootstrap, which is not modelled.
+        // Give no advice if no node has started, because forming a cluster requires a bootstrap, which is not modelled.
         let best = advice::best(self, rule, &units, &weak, unavailable).filter(|_| self.has_started());
         let advice = best.and_then(checked);
         let mut weakness = weak.sentence(rule, &units);
@@ -232,7 +238,7 @@ impl Cluster {
         }
         let doubts =
             rows.iter().fold(0, |all, row| all | analysis.doubts(&row.steps, rule.judge(&row.steps).verdict));
-        // Only one and two failures are tried exhaustively under other assumptions.
+        // Under alternative assumptions, only single and double failures are tried exhaustively.
         let is_open = doubts != 0 || weak.tolerance() > Some(2) && analysis.has_unknowns();
         let qualified = |text| if is_open { words!("If the assumptions hold: {text}", text) } else { text };
         let availability = unavailable.map(availability::sentence).map(qualified);

@@ -1,4 +1,4 @@
-//! The answers as text for a terminal.
+//! Formats the results of the fault-tolerance analysis for a terminal.
 #![cfg_attr(not(feature = "cli"), allow(dead_code, reason = "only the command uses it"))]
 
 use super::{Row, Survey};
@@ -13,11 +13,12 @@ use std::ops::RangeInclusive;
 const SCREEN: (usize, usize) = (80, 24);
 /// The number of rows in the summary.
 const SUMMARY_ROWS: RangeInclusive<usize> = 3..=5;
-/// The width beyond which the first column is not aligned.
+/// The maximum width to which the table's "If you lose" column is padded. Longer entries overflow the column.
 const ALIGNED_MAX: usize = 30;
 
 impl Cluster {
-    /// The verdict and the reason after each step. With `is_full`, also the assumptions and notes.
+    /// Formats the verdict and its explanation after each failure step. If `is_full` is set, also lists the
+    /// assumptions and notes.
     pub(crate) fn after_text(&self, steps: &[Step], is_full: bool, lang: Lang) -> Result<String, Refusal> {
         let analysis = Analysis::of(self)?;
         let (mut lines, mut doubts) = (Vec::new(), 0);
@@ -25,7 +26,7 @@ impl Cluster {
             let (step, result) = (&steps[count - 1], analysis.assess(&steps[..count]));
             let names: Vec<String> = step.losses.iter().map(|loss| self.name_of(*loss)).collect();
             let (names, why) = (names.join(lang.marks().list), result.why);
-            // Only a loss, or its risk, is worth a word here.
+            // Mention data only if writes are lost or at risk.
             let verdict =
                 if data.loses == Answer::No { result.likely } else { both(&result.likely, &data.likely) };
             lines.push(match step.clean {
@@ -44,7 +45,7 @@ impl Cluster {
 }
 
 impl Survey {
-    /// Every row with its reason, and all advice, assumptions and notes.
+    /// Formats the full report, with every row and its explanation, and all advice, assumptions and notes.
     pub(crate) fn to_text(&self, lang: Lang) -> String {
         let advice = self.data_advice.iter().chain(&self.advice).map(|advice| &advice.text);
         self.findings(&self.weakest_first(), true, lang)
@@ -52,7 +53,8 @@ impl Survey {
             + &bullets(self.notes.iter().chain(&self.availability), lang)
     }
 
-    /// The weakest rows, and as much else as fits a screen that also shows the text `beside`.
+    /// Formats a summary with the most serious rows of the failure table. Adds advice if it fits on one terminal
+    /// screen together with the other output, `beside`.
     pub(crate) fn summary(&self, system: System, beside: &str, lang: Lang) -> String {
         let rest = said!(
             lang,
@@ -84,7 +86,8 @@ impl Survey {
         text + &rest + "\n"
     }
 
-    /// The premise, these rows, the weakness and the footnote.
+    /// Formats the quorum rule, the health assumption, the warnings, the rows in `order`, the weakness and the
+    /// footnote.
     fn findings(&self, order: &[usize], is_full: bool, lang: Lang) -> String {
         // The weakness also covers the rows that are not shown.
         let mark = if self.unless.is_some() { "*" } else { "" };
@@ -94,7 +97,8 @@ impl Survey {
             + &paragraph(&self.unless, lang)
     }
 
-    /// These rows, with the numbers that `--run` takes. The summary explains only the first.
+    /// Formats the rows in `order`, with the row numbers that `--run` accepts. Unless `is_full` is set, only the
+    /// first row is explained.
     fn table(&self, order: &[usize], is_full: bool, lang: Lang) -> String {
         let widths = order.iter().map(|index| width(self.rows[*index].lost.get(lang)));
         let column = widths.filter(|own| *own <= ALIGNED_MAX).max().unwrap_or(0);
@@ -112,7 +116,7 @@ impl Survey {
     }
 }
 
-/// Whether writes go on, and whether any are lost.
+/// Joins the availability verdict and the data loss verdict into one phrase.
 fn both(verdict: &Words, data: &Words) -> Words {
     if data.en.is_empty() {
         verdict.clone()
@@ -129,12 +133,12 @@ fn bullets<'a>(items: impl IntoIterator<Item = &'a Words>, lang: Lang) -> String
     ["\n"].into_iter().chain(items.into_iter().flat_map(|item| ["- ", item.get(lang), "\n"])).collect()
 }
 
-/// The lines that a text takes on the screen.
+/// Returns the number of terminal lines that a text occupies after wrapping.
 fn height(text: &str) -> usize {
     text.lines().map(|line| width(line).div_ceil(SCREEN.0).max(1)).sum()
 }
 
-/// The columns that a text takes in a terminal, where Chinese characters take two.
+/// Returns the number of terminal columns that a text occupies. A Chinese character occupies two columns.
 fn width(text: &str) -> usize {
     let is_wide = |c| matches!(c, '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}');
     text.chars().map(|c| 1 + usize::from(is_wide(c))).sum()

@@ -1,17 +1,17 @@
-//! What stops a cluster most easily.
+//! Finds the smallest failures that make a cluster unavailable.
 
 use super::rows::{Kind, Unit, noun};
 use crate::scenario::{Words, words};
 use crate::survive::model::rule::Rule;
 use crate::survive::model::{Cluster, Step, phrases};
 
-/// The kinds of single failure, the likeliest first.
+/// The kinds of single failure, from most to least likely.
 pub(super) const KINDS: [Kind; 3] = [Kind::Node, Kind::Rack, Kind::Site];
 
 pub(super) struct Weakness {
-    /// A smallest set of nodes after whose crash writes are not certain; empty if they are not now.
+    /// A smallest set of nodes whose crash can stop writes. It is empty if writes can already fail.
     pub fewest_fatal: Vec<usize>,
-    /// For each of [`KINDS`], the indices of the units whose loss alone is not survived.
+    /// For each of [`SINGLE_FAILURE_KINDS`], the indices of the failure domains whose loss alone can stop writes.
     pub fatal: [Vec<usize>; KINDS.len()],
     pub rests_on_fencing: bool,
 }
@@ -36,7 +36,8 @@ impl Weakness {
         }
     }
 
-    /// How many nodes may crash at once, whichever they are; none if there are no writes to begin with.
+    /// Returns the number of simultaneous node crashes that the cluster always tolerates, or `None` if it already
+    /// accepts no writes.
     pub const fn tolerance(&self) -> Option<usize> {
         self.fewest_fatal.len().checked_sub(1)
     }
@@ -76,7 +77,8 @@ impl Weakness {
 }
 
 impl Cluster {
-    /// For each node, the first that is like it: the two can change places without changing what crashes at once do.
+    /// Returns, for each node, the index of the first equivalent node. Two nodes are equivalent if swapping them
+    /// does not change the effect of any simultaneous crashes.
     pub(super) fn likeness(&self, rule: &dyn Rule) -> Vec<usize> {
         if rule.tells_nodes_apart() {
             return (0..self.nodes.len()).collect();

@@ -10,10 +10,10 @@ const COUNT_MAX: u64 = 32;
 /// The approximate limit on the total size of the checkpoints, in bytes.
 const SIZE_MAX: usize = 16 << 20;
 
-/// Unfinished copies of the run in which the fault begins last.
+/// Snapshots of the run with the latest fault time, from which the other runs can resume.
 pub(super) struct Checkpoints {
     scenario: Scenario,
-    /// The time at which the fault begins in that run.
+    /// The time at which the fault begins in the recorded run.
     until: Time,
     /// The earliest time of the next checkpoint.
     next: Time,
@@ -22,12 +22,13 @@ pub(super) struct Checkpoints {
 }
 
 impl Checkpoints {
-    /// Returns `None` for a script, whose runtime cannot be copied.
+    /// Creates an empty set of checkpoints, or returns `None` for a script, because a JavaScript runtime cannot be
+    /// copied.
     pub(super) fn new(scenario: Scenario, until: Time) -> Option<Self> {
         (!scenario.has_script()).then_some(Self { scenario, until, next: Time(0), size: 0, runs: Vec::new() })
     }
 
-    /// Copies the scenario's run, if the next checkpoint is due.
+    /// Saves a snapshot of `run` if the next checkpoint is due and fits within the memory limit.
     pub(super) fn record(&mut self, run: &mut dyn Cluster) {
         let now = run.computed();
         if !(self.next..self.until).contains(&now) {

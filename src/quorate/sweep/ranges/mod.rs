@@ -1,10 +1,11 @@
 //! Divides the values of a parameter into ranges whose runs have the same kind of outcome.
 //!
-//! A crash has another effect at 300 ms than at 310 ms, and an even sweep steps over such windows. However, moving a fault
-//! mostly matters when it passes an event. So the search tries the times just before and after every request, reply, commit
-//! and replication at the affected nodes, nearest to the present value first. Values beyond the last that it has tries for
-//! are not examined. Tries that are left go to routine events, and then to the widest gaps; only up to half of all tries, unless a run is unsafe. Wherever two neighbours differ, the
-//! border between them is bisected down to the microsecond.
+//! A crash at 300 ms can have a different effect than a crash at 310 ms, and evenly spaced samples miss such narrow
+//! windows. However, moving a fault mostly matters when it crosses an event. The search therefore tries the times
+//! just before and after every request, reply, commit and replication at the affected nodes, starting nearest to
+//! the current value. Values beyond the reach of the run budget stay unexamined. Any remaining budget goes to
+//! routine events and then to the widest gaps. Gaps are sampled only until half of the budget is used, unless a run
+//! is unsafe. Wherever two neighbouring values differ in outcome, the boundary is bisected down to the microsecond.
 
 mod checkpoints;
 mod samples;
@@ -19,30 +20,33 @@ use samples::{Sample, Samples, shared};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// The work between two returns of [`RangeSearch::advance`], in the unit of [`Cluster::advance`].
+/// The simulation work per call to [`RangeSearch::advance`], in the units of [`Cluster::advance`].
 const SLICE: u32 = 512;
-/// The same for the first run, in which checkpoints are recorded between slices, and for a script, whose steps can be slow.
+/// The smaller amount of work per call for the first run, which records checkpoints between calls, and for scripts,
+/// whose steps can be slow.
 const SHORT_SLICE: u32 = 16;
-/// Borders get as many tries as the search itself, and these besides.
+/// The number of simulation runs that bisecting the boundaries between outcome ranges may use, beyond twice the
+/// search's `run_budget`.
 const BORDER_TRIES: usize = 200;
 
-/// Neighbouring values whose runs have the same kind of outcome.
+/// A range of parameter values whose runs have the same kind of outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OutcomeRange {
-    /// The first and the last value.
+    /// The parameter values that this range covers, such as fault times in µs.
     pub values: RangeInclusive<u64>,
-    /// The outcome of its runs; undecided if it is not examined.
+    /// The outcome of the runs in this range. It is undecided if the range has not been examined.
     pub outcome: Outcome,
-    /// The most important thing that sets it apart, in a few words.
+    /// A short label for what distinguishes the runs in this range, such as a lost write or an outage.
     pub label: Words,
-    /// All that its runs have in common.
+    /// A description of everything that the runs in this range have in common.
     pub description: Words,
-    /// The CSS class for its colour.
+    /// The CSS class for the range's colour.
     pub tone: &'static str,
-    /// Whether the search has tried all relevant values in it.
+    /// Whether the search has tried all relevant values in this range.
     pub is_examined: bool,
-    /// The kind of fact that its label names, and the kinds that all its runs have.
+    /// The observation about the runs (such as an outage) that `label` describes, and the observations that hold
+    /// for every run in the range.
     kinds: (Option<Fact>, Vec<Fact>),
 }
 
@@ -58,7 +62,8 @@ impl OutcomeRange {
         .unwrap_or_else(|| self.label.get(lang).to_owned())
     }
 
-    /// Whether it has another outcome than `other`, or a label that is not true of `other` as well.
+    /// Returns whether this range has been examined and has either a different outcome from `other`, or a label
+    /// that does not apply to `other`.
     #[doc(hidden)]
     #[must_use]
     pub fn differs_from(&self, other: &Self) -> bool {
@@ -68,31 +73,34 @@ impl OutcomeRange {
     }
 }
 
-/// A search for the ranges, which is carried out in slices.
+/// An incremental search that divides a parameter's values into ranges by outcome.
 pub struct RangeSearch {
     scenario: Scenario,
     parameter: Parameter,
     range: RangeInclusive<u64>,
     present: u64,
-    /// The most values that are tried, besides those that locate borders.
+    /// The maximum number of parameter values to simulate, excluding the runs that bisect the boundaries between
+    /// ranges.
     tries: usize,
-    /// The values at which a fault passes an event.
+    /// The times in µs at and just after each event of the initial run. Moving the fault past one of them may
+    /// change the outcome.
     events: BTreeSet<u64>,
-    /// The relevant values that are still to be tried, the next one last.
+    /// A stack of the parameter values to simulate first, such as fault times next to requests and commits.
     relevant: Vec<u64>,
-    /// The same for routine events.
+    /// A stack of the fault times next to routine events, such as heartbeats. They are simulated after
+    /// `pending_priority_values`.
     routine: Vec<u64>,
     /// Whether the protocol guarantees all its safety properties in this scenario.
     is_guaranteed: bool,
     samples: Samples,
     checkpoints: Option<Checkpoints>,
     running: Option<(u64, Box<dyn Cluster>)>,
-    /// Whether the run in progress only serves to find the events.
+    /// Whether the current run is the initial run, which only collects event times.
     is_planning: bool,
 }
 
 impl RangeSearch {
-    /// Begins a search; `None` if the range is empty, or one of its ends is no value of the parameter.
+    /// Starts a search, or returns `None` if the range is empty or either bound is invalid for the parameter.
     #[must_use]
     pub fn new(
         scenario: &Scenario,
@@ -103,7 +111,7 @@ impl RangeSearch {
         let (scenario, (least, most)) = (scenario.alone().unsaid(), range.clone().into_inner());
         parameter.with(&scenario, least).filter(|_| least <= most)?;
         let present = parameter.value(&scenario)?.clamp(least, most);
-        // The run with the latest value has the events that an earlier fault would meet.
+        // The run with the latest fault time contains all events that an earlier fault could interrupt.
         let latest = parameter.with(&scenario, most)?;
         let (running, start) =
             (Some((most, latest.run())), parameter.fault_in(&latest).map(|fault| fault.from));
@@ -126,7 +134,7 @@ impl RangeSearch {
         })
     }
 
-    /// Computes a little, and returns whether there is more to do.
+    /// Performs one slice of work, and returns whether any work remains.
     pub fn advance(&mut self) -> bool {
         let Some((value, mut run)) = self.running.take().or_else(|| self.start_next()) else { return false };
         let slice = if self.is_planning || self.scenario.has_script() { SHORT_SLICE } else { SLICE };
@@ -143,7 +151,8 @@ impl RangeSearch {
         true
     }
 
-    /// Starts the run for the next value.
+    /// Starts a simulation for the next untried parameter value. Returns the value and its run, or `None` if the
+    /// search is finished.
     fn start_next(&mut self) -> Option<(u64, Box<dyn Cluster>)> {
         let value = self.next_value()?;
         let scenario = self.parameter.with(&self.scenario, value)?;
@@ -156,7 +165,7 @@ impl RangeSearch {
         Some((value, run))
     }
 
-    /// The share of the planned values that have been tried.
+    /// Returns the fraction of the planned values that have been tried.
     #[must_use]
     pub fn progress(&self) -> f64 {
         let events = self.samples.len() + self.relevant.len() + self.routine.len();
@@ -191,7 +200,7 @@ impl RangeSearch {
             all.extend(configuration_facts(&summary.configuration));
         }
         let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();
-        // An outage or a retry says less about a weight than that one crash stops the cluster.
+        // For a weight, the fact that one crash stops the cluster is more informative than an outage or a retry.
         kinds.sort_by_cached_key(|kind| match () {
             () if matches!(kind, Fact::Outage(_)) => u64::MAX,
             () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).traits().rank as u64,
@@ -200,13 +209,13 @@ impl RangeSearch {
         (summary.verdict.outcome(), kinds)
     }
 
-    /// Chooses the values to try.
+    /// Chooses the parameter values to simulate. Fault times are taken from the events of the initial `run`.
     fn plan(&mut self, run: &dyn Cluster) {
         let (mut relevant, mut routine) =
             (BTreeSet::from([*self.range.start(), self.present, *self.range.end()]), BTreeSet::new());
         match self.parameter.fault() {
             None if matches!(self.parameter, Parameter::Setting(_)) => {
-                // A setting can have billions of values, so each try is a tenth above the last.
+                // A setting can have billions of values, so each value tried is 10% above the previous one.
                 let values = std::iter::successors(Some(*self.range.start()), |value| {
                     value.checked_add((value / 10).max(1))
                 });
@@ -224,7 +233,7 @@ impl RangeSearch {
                     .filter(|_| self.parameter == Parameter::Fault(fault));
                 let length = moved.and_then(|moved| Some(moved.until? - moved.from));
                 for record in run.trace().records() {
-                    // A fault comes first among the events of its microsecond, so the border lies just after an event.
+                    // A fault precedes other events in the same microsecond, so the boundary lies just after an event.
                     let around = [record.at().0, record.at().0 + 1];
                     self.events.extend(around);
                     if is_relevant(record, affected, run) {
@@ -232,7 +241,7 @@ impl RangeSearch {
                     } else if affected.contains(record.node) || affected.contains(record.peer) {
                         routine.insert(around[1]);
                     }
-                    // The end of a fault that is moved passes the other faults too.
+                    // When a whole fault is moved, its end also crosses the other faults.
                     if let Some(length) = length.filter(|_| record.kind == Kind::Fault) {
                         relevant.extend(around.map(|at| at.saturating_sub(length.0)));
                     }
@@ -260,7 +269,7 @@ impl RangeSearch {
                 return Some(value);
             }
         }
-        // Borders that are not located stay unexamined.
+        // If the budget runs out, the remaining boundaries stay unexamined.
         let groups = if self.samples.len() < self.tries.saturating_mul(2).saturating_add(BORDER_TRIES) {
             self.samples.groups()
         } else {
@@ -268,7 +277,7 @@ impl RangeSearch {
         };
         let mut borders = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
         let Some((low, high)) = borders.find(|(low, high)| high - low > 1) else {
-            // No event of another run shows the races after a repair, so they take further tries.
+            // Races after the fault ends do not show up as events in other runs, so finding them needs extra samples.
             let is_repaired =
                 self.parameter.fault_in(&self.scenario).is_some_and(|fault| fault.until.is_some());
             let has_tries = self.relevant.is_empty() && self.samples.len() / 2 < self.tries;
@@ -278,13 +287,14 @@ impl RangeSearch {
         Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
     }
 
-    /// A whole millisecond in the widest gap between two runs, if there is reason to expect an unsafe one.
+    /// Returns a parameter value (a whole millisecond) in the widest untested gap, but only if an unsafe run has
+    /// been found or is still possible.
     fn widest_gap(&self) -> Option<u64> {
         let may_be_unsafe = !self.is_guaranteed && self.samples.len() < self.tries / 2;
         if may_be_unsafe || self.samples.has_unsafe() { self.samples.widest_gap() } else { None }
     }
 
-    /// The ranges in order. They cover all values, also if the search is not over.
+    /// Returns the ranges in ascending order. They cover all values, even if the search has not finished.
     #[must_use]
     pub fn ranges(&self) -> Vec<OutcomeRange> {
         let layout = self.scenario.layout();
@@ -316,7 +326,7 @@ impl RangeSearch {
                 continue;
             }
             let samples = self.samples.within(values.clone());
-            // The label explains the colour, but only a range without any trouble is green.
+            // The label determines the colour, but a range is green only if none of its runs has a problem.
             let tones = samples.clone().flat_map(|(_, kinds)| kinds).map(|kind| kind.traits().tone);
             let least = tones.fold(explain::Tone::Good, Ord::max).min(explain::Tone::Plain);
             let tone = label.map_or(least, |kind| kind.traits().tone.max(least));
@@ -358,8 +368,9 @@ impl RangeSearch {
     }
 }
 
-/// Whether a record is another fault or a change of role, or else a request, a reply, a commit, a disk write or a message that is
-/// not routine at one of the `affected` nodes.
+/// Returns whether moving a fault past this record is likely to matter. This is true of faults and new leaders. At
+/// the `affected` nodes, it is also true of requests, replies, commits, disk writes, role changes and non-routine
+/// messages.
 fn is_relevant(record: &Record, affected: NodeSet, run: &dyn Cluster) -> bool {
     if record.kind == Kind::Fault || record.leads() {
         return true;

@@ -1,26 +1,27 @@
-//! The values that a search has tried, with their results.
+//! Stores the parameter values that a range search has simulated, with the outcome of each run.
 //!
-//! The search looks at all of them to choose each next value. Hundreds of runs have only a few different results, so each
-//! result is stored and labelled once.
+//! The search scans all samples whenever it chooses a value. Hundreds of runs have only a few distinct results, so
+//! each result is stored and labelled once.
 
 use crate::explain::Fact;
 use crate::verdict::Outcome;
 use std::ops::RangeInclusive;
 
-/// Gaps between tried times are divided at multiples of this, in µs.
+/// The granularity, in µs, of the fault times that the search picks between two times that it has already tried.
 const RESOLUTION: u64 = 1_000;
-/// A gap beside a fine run counts as this many times as wide, because a window that is missed there would reassure.
+/// How strongly the search prefers untested gaps next to a successful run, as a factor on the gap's width. Missing
+/// a failure there would give false reassurance.
 const FINE_WEIGHT: u64 = 4;
 
-/// The outcome of one run, and the kinds of its facts, most important first.
+/// The outcome of one run and the notable observations about it, such as an outage, with the most important first.
 pub(super) type Sample = (Outcome, Vec<Fact>);
 
-/// Neighbouring values with the same outcome and label.
+/// A range of parameter values, the outcome that their runs share, and the observation that labels the range.
 pub(super) type Group<'a> = (RangeInclusive<u64>, Outcome, Option<&'a Fact>);
 
 #[derive(Default)]
 pub(super) struct Samples {
-    /// The values in ascending order, each with the index of its result in `distinct`.
+    /// The values in ascending order, each with the index of its result in `distinct_results`.
     values: Vec<(u64, usize)>,
     distinct: Vec<Sample>,
 }
@@ -34,7 +35,7 @@ impl Samples {
         self.values.binary_search_by_key(&value, |(own, _)| *own).is_ok()
     }
 
-    /// Adds a value that has not been tried before.
+    /// Records the result of the run for a parameter value that has not been tried before.
     pub(super) fn insert(&mut self, value: u64, sample: Sample) {
         debug_assert!(!self.contains(value));
         let index = self.distinct.iter().position(|known| *known == sample).unwrap_or_else(|| {
@@ -56,7 +57,7 @@ impl Samples {
         self.distinct.iter().any(|(outcome, _)| *outcome <= Outcome::Unsafe)
     }
 
-    /// A whole millisecond in the middle of the widest gap between two values.
+    /// Returns the midpoint of the widest gap between two tried fault times, in µs and rounded to a whole millisecond.
     pub(super) fn widest_gap(&self) -> Option<u64> {
         let (mut widest, mut found) = (0, None);
         for pair in self.values.windows(2) {
@@ -73,8 +74,8 @@ impl Samples {
         found
     }
 
-    /// Joins neighbouring samples with the same outcome and label. The label is the fact that has decided a failure, or else the
-    /// most important one that not all runs share.
+    /// Merges neighbouring samples with the same outcome and label. The label is the fact that caused a failure, or
+    /// otherwise the most important fact that not all successful runs share.
     pub(super) fn groups(&self) -> Vec<Group<'_>> {
         let shared = shared(self.distinct.iter().filter(|(outcome, _)| *outcome == Outcome::Fine));
         let is_label = |kind: &&Fact| kind.is_alarming() || !shared.contains(kind);
@@ -93,7 +94,7 @@ impl Samples {
     }
 }
 
-/// The kinds of facts that all samples have.
+/// Returns the observations, such as an outage, that hold for all the given runs.
 pub(super) fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
     let mut shared = samples.next().map(|(_, kinds)| kinds.clone()).unwrap_or_default();
     samples.for_each(|(_, kinds)| shared.retain(|kind| kinds.contains(kind)));

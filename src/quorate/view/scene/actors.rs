@@ -7,51 +7,54 @@ use crate::model::picture::{Body, Card, Chip, Logs};
 use crate::model::{ArgKind, NodeId, PRIORITY_USUAL, RoleWord, Text, said};
 use crate::sim::{Frame, Health, Kind, NodeFrame, Sieve};
 
-/// The most cells that a node without a card shows.
+/// The maximum number of stored values shown on a node's card (its state box in the diagram) if the protocol does
+/// not define the card.
 const CELLS_MAX: usize = 2;
-/// The most rows of a card, and chips in a row.
+/// The maximum number of rows in a node's state card, and of value chips in each row.
 const ROWS_MAX: usize = 8;
-/// The most votes that are drawn as dots.
+/// The maximum weight that is drawn as one dot per vote.
 const PIPS_MAX: u8 = 9;
 
-/// A node.
+/// Everything that the diagram displays for one node.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Actor {
     pub id: NodeId,
     pub name: String,
-    /// Its name for screen readers, with all that is drawn at it.
+    /// The text for screen readers, which includes everything drawn for the node.
     pub spoken: String,
     pub health: Health,
-    /// The rank of its role, from 0 to 2.
+    /// How prominently the node's role is drawn: 0 for a role such as follower, 1 for a candidate and 2 for a leader.
     pub rank: u8,
     pub hue: u8,
-    /// Whether it runs against another node in the same epoch, and so has a colour of its own.
+    /// Whether the node competes with another node in the same epoch, and therefore has its own colour.
     pub is_rival: bool,
     pub leads: bool,
-    /// Whether it leads until it is replaced.
+    /// Whether the node remains leader until it is replaced, which is shown with a crown.
     pub is_crowned: bool,
     pub lies: bool,
     pub is_twin: bool,
     pub weight: u8,
-    /// Whether its votes are drawn as dots: nodes differ in them, and they can be counted at a glance.
+    /// Whether the node's votes are drawn as dots. This requires weighted votes that are few enough to count at a
+    /// glance.
     pub has_pips: bool,
-    /// Its duty, or its weight in words if nodes differ in it.
+    /// A label for the node's special configuration, such as "arbiter", or for its weight if votes are weighted.
     pub votes: Option<String>,
-    /// Its role or health, and its epoch, where they are worth showing.
+    /// The node's role or health. Like `epoch`, this is `None` if it is not worth showing.
     pub role: Option<String>,
     pub epoch: Option<String>,
-    /// The index of its step in the protocol, and the number of steps.
+    /// For a node whose roles form a fixed sequence, the index of its current stage and the number of stages. They
+    /// are drawn as a progress indicator.
     pub step: Option<(usize, usize)>,
     pub lines: Vec<Line>,
 }
 
-/// A row of a card in words.
+/// A row of a node's card, formatted for display.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Line {
     pub label: String,
     pub tags: Vec<Tag>,
     pub bar: Option<f64>,
-    /// The index of the tag that stands for the line of a snapshot.
+    /// The index in `tags` at which the marker for a read snapshot is drawn, if any.
     pub cut: Option<usize>,
 }
 
@@ -63,11 +66,11 @@ impl Line {
     }
 }
 
-/// All nodes at a moment.
+/// Builds the display state of every node in a frame.
 pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
     let Wording { spec, lang, .. } = *words;
     let rule = &words.run.plan().rule;
-    // Sites mix the groups, so only its role tells the job of a node.
+    // Arranging nodes by site mixes the groups, so only the role label shows what a node does.
     let is_mixed = words.layout.groups.len() > 1 && !rule.topology().sites.is_empty();
     let actor = |node: &NodeFrame| {
         let role = spec.roles.get(usize::from(node.role));
@@ -87,7 +90,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         let said = said.chain(site).chain(disk.clone());
         let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
         let rival = rival_hue(words, frame, node);
-        // A client has the colour of its chips, by which other nodes refer to it.
+        // A client uses the colour of its chips, because other nodes' cards refer to it by that colour.
         let hue = match group.is_some_and(|group| group.body == Body::Client) {
             true => lines.iter().flat_map(|line| &line.tags).map(|tag| tag.hue).max().unwrap_or(0),
             false => rival.unwrap_or(words.hue(node.epoch)),
@@ -122,11 +125,11 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
     frame.nodes.iter().map(actor).collect()
 }
 
-/// The colour of a candidate whose epoch has a leader already, or a candidate that began earlier.
+/// Returns a distinct colour for a candidate whose epoch already has a leader or an earlier candidate.
 pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Option<u8> {
     let spec = words.spec;
     let own = node.gathering.filter(|_| !node.leads && spec.byzantine.is_none())?;
-    // Ballots have the colours of their nodes anyway.
+    // Ballots from different nodes already have different colours.
     if spec.epoch.kind != ArgKind::Number || !spec.roles.iter().any(RoleWord::is_office) {
         return None;
     }
@@ -147,12 +150,12 @@ pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Opt
         }
     };
     let ahead = frame.nodes.iter().filter(|other| group.nodes.contains(other.id)).filter(is_ahead).count();
-    // The next colours are those of the next epochs.
+    // Skip the colours that the next epochs will use.
     (ahead > 0 && group.body == Body::Server)
         .then(|| (words.hue(own.epoch) + 2 + (ahead as u8 - 1) % 3) % HUES + 1)
 }
 
-/// What a node is there for, if that is more than to vote.
+/// Returns a label for a twin, a Byzantine node, an arbiter or a node with a custom priority.
 pub(super) fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
     let (rule, lang) = (&words.run.plan().rule, words.lang);
     let topology = rule.topology();
@@ -178,15 +181,15 @@ fn lines(words: &Wording, node: NodeId) -> Vec<Line> {
     let line = |row: &crate::model::picture::Row| Line {
         label: words.names.apply(row.label.get(words.lang)),
         tags: row.chips.iter().take(ROWS_MAX).map(|chip| words.tag(chip)).collect(),
-        // In steps, so that a picture stays the same while a bar hardly moves.
+        // Round the value so that tiny changes do not cause a redraw.
         bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),
         cut: row.cut,
     };
     card.rows.iter().take(ROWS_MAX).map(line).collect()
 }
 
-/// The card of a node that declares none: nothing beside a log, or else its first cells, or else what it has decided
-/// or accepted.
+/// Returns the card for a node that does not define one. It is empty if the node's log is shown. Otherwise, it
+/// shows the node's first state cells or, failing that, its decided or accepted value.
 fn usual(words: &Wording, node: NodeId) -> Card {
     let (mut card, mut cells, seen) = (Card::default(), Vec::new(), words.run.inspect(node));
     if seen.log.is_some() && words.layout.logs != Logs::Hidden {

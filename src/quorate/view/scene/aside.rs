@@ -1,5 +1,5 @@
-//! What stands beside the nodes: their logs aligned by index, the chosen value, their levels over time, or
-//! their signed votes.
+//! The panel beside the nodes, which shows their logs aligned by index, the chosen value, their numeric values over
+//! time, or their signed votes.
 
 use super::DETAILED_MAX;
 use super::wording::{Fill, NOTHING, Tag, Wording};
@@ -7,42 +7,42 @@ use crate::model::picture::{Chip, Frame as Framed, Logs};
 use crate::model::{Arg, Command, Entry, Index, Inspection, Log, NodeId, NodeSet, Op, Term, said};
 use crate::sim::{Detail, Frame, Health, Kind, Sieve};
 
-/// The most columns of a table of logs.
+/// The maximum number of columns in the log table.
 pub(crate) const COLUMNS_MAX: u32 = 14;
-/// The most entries that stand below a node in place of its log.
+/// The maximum number of entries shown below a node when there is no room for the log table.
 const TAIL_MAX: usize = 3;
-/// The most changes of each node's level that are drawn: the first ones, in which the levels still differ.
+/// The maximum number of value changes plotted per node. The earliest are kept, because the values still differ then.
 const LEVELS_MAX: usize = 24;
 
-/// The picture beside the nodes.
+/// The contents of the panel beside the nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Aside {
     #[default]
     Nothing,
     Logs(Table),
-    /// The one value of the run, once it is chosen.
+    /// The value of a single-decree protocol, once it has been chosen.
     Chosen(Option<Tag>),
-    /// For each node, its levels so far; and the number of changes that fill the width.
+    /// Each node's numeric values so far, and the number of changes that span the chart's width.
     Levels(Vec<(NodeId, Vec<f64>)>, usize),
     Stakes(Box<super::stakes::Stakes>),
 }
 
-/// The ends of some logs.
+/// A table of the most recent entries in the nodes' logs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Table {
-    /// The index of the first and of the last slot.
+    /// The log index of the first column.
     pub first: u32,
     pub last: u32,
     pub rows: Vec<LogRow>,
-    /// Whether the run began with logs. Their terms are then its subject, and all columns are shown.
+    /// Whether the scenario specifies initial logs. If so, the table focuses on their terms and shows all columns.
     pub is_given: bool,
-    /// Whether each entry stands in the column of its index.
+    /// Whether entries are aligned in columns by log index.
     pub has_indices: bool,
-    /// The words of the legend, each with the class of its sample, if they are not the usual ones.
+    /// The labels of a custom legend, each with the CSS class of its swatch. Empty for the default legend.
     pub keys: Vec<(String, Option<&'static str>)>,
 }
 
-/// The end of a log.
+/// One node's row in the log table.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct LogRow {
     pub node: NodeId,
@@ -52,18 +52,18 @@ pub(crate) struct LogRow {
     pub slots: Vec<Slot>,
 }
 
-/// A place in a log.
+/// One cell of the log table.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Slot {
-    /// After the last entry.
+    /// A position beyond the end of the node's log.
     Empty,
-    /// Empty, though a later one is not.
+    /// An empty slot that is followed by a later entry.
     Hole,
-    /// Empty in the log of a primary, though a write was acknowledged there.
+    /// A slot that is empty in the primary's log although a write was acknowledged at that index.
     Missing,
     /// Replaced by a snapshot.
     Compacted,
-    /// An entry, with its epoch in words.
+    /// A log entry and its formatted epoch.
     Entry(Tag, String),
 }
 
@@ -85,12 +85,13 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Aside {
     }
 }
 
-/// The logs of some nodes; `None` if they have none, or if the layout hides them.
+/// Builds the log table for `nodes`, or returns `None` if they have no logs or the layout hides logs.
 pub(super) fn logs(words: &Wording, frame: &Frame, nodes: NodeSet) -> Option<Table> {
     logs_until(words, frame, nodes, u32::MAX)
 }
 
-/// The same, up to an index.
+/// Builds the log table for `nodes` with only the entries up to the log index `until`. Returns `None` if there are
+/// no logs to show.
 pub(super) fn logs_until(words: &Wording, frame: &Frame, nodes: NodeSet, until: u32) -> Option<Table> {
     let nodes = || frame.nodes.iter().filter(|node| nodes.contains(node.id));
     let last =
@@ -119,7 +120,7 @@ fn is_given(words: &Wording) -> bool {
     words.run.plan().logs.iter().any(|log| !log.is_empty())
 }
 
-/// A place in the log of a node. `furthest` is the node that knows of most commits.
+/// Builds the table cell for one index of a node's log. `furthest` is the node with the highest commit index.
 fn slot(words: &Wording, node: NodeId, [seen, furthest]: [&Inspection; 2], log: &Log, index: Index) -> Slot {
     let Some(Entry { term, command }) = seen.held(index) else {
         return match index {
@@ -149,8 +150,8 @@ fn slot(words: &Wording, node: NodeId, [seen, furthest]: [&Inspection; 2], log: 
     Slot::Entry(Tag { text, hue: words.hue(term.0), fill, ties }, stamp)
 }
 
-/// The value that a quorum of a phase has accepted in one ballot, or that a node has learned. If nodes have learned
-/// different values, all of them.
+/// Returns a tag for the value that a quorum of `phase` has accepted in one ballot, or that a node has learned. If
+/// there are conflicting values, the tag shows the first two.
 fn chosen(words: &Wording, frame: &Frame, phase: usize) -> Option<Tag> {
     let seen: Vec<Inspection> = frame.nodes.iter().map(|node| words.run.inspect(node.id)).collect();
     let has_quorum = |proposal: &(crate::model::Ballot, Command)| {
@@ -189,7 +190,7 @@ pub(super) fn levels(words: &Wording, frame: &Frame) -> Aside {
     Aside::Levels(lines, longest.saturating_sub(1).max(6))
 }
 
-/// Gives each node with a log the last values in it, for a picture that has no room for the table.
+/// Attaches the last values of each log to its node, for diagrams that have no room for the log table.
 pub(super) fn add_tails(words: &Wording, frame: &Frame, scene: &mut super::Scene) {
     let Aside::Logs(table) = &scene.aside else { return };
     let tail = |row: &LogRow| {

@@ -1,4 +1,4 @@
-//! The clients of a scene: what each asks of which node, and the answer.
+//! The clients in a scene, with their requests and the replies that they receive.
 
 use super::Scene;
 use super::wording::Wording;
@@ -6,28 +6,30 @@ use crate::model::{ClientId, NodeId, NodeSet, Op, Outcome, Time, said};
 use crate::sim::{Detail, Frame, Kind, Record, Sieve};
 use crate::verdict::is_wrong_answer;
 
-/// The most clients that are shown.
+/// The maximum number of clients to show.
 const CLIENTS_MAX: usize = 4;
-/// The most requests and records that are looked through.
+/// The maximum number of requests or trace records to scan before and after the playhead when looking for a
+/// client's messages.
 const LOOK_BACK: usize = 10_000;
 
-/// A client.
+/// Everything that the diagram displays for one client.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Client {
     pub id: ClientId,
     pub name: String,
-    /// Its last request, with the answer if there is one.
+    /// A description of the client's last request, including the reply if there is one.
     pub state: String,
-    /// Whether that request succeeded, and rightly; `None` while it waits, before its first request, or if that is no news.
+    /// Whether the last request succeeded without violating a property. `None` before the first request, while
+    /// waiting, or if the result is routine.
     pub is_done: Option<bool>,
-    /// The key of the value that it writes.
+    /// The key used to highlight other occurrences of the value that the client writes.
     pub ties: String,
-    /// Its last message, and its next request.
+    /// The last message that the client sent or received.
     pub last: Option<Errand>,
     pub next: Option<Errand>,
-    /// The nodes on its side of a partition; empty if it has no side.
+    /// The nodes on the client's side of a partition. Empty if the client is not on any side.
     pub side: NodeSet,
-    /// The node in whose site's box it stands.
+    /// The node at whose site the client is drawn.
     pub home: Option<NodeId>,
 }
 
@@ -39,11 +41,11 @@ pub(crate) struct Errand {
     pub text: String,
     pub is_answer: bool,
     pub is_lost: bool,
-    /// Whether it is an answer that breaks a property.
+    /// Whether the message is a reply that violates a property.
     pub is_wrong: bool,
 }
 
-/// The clients of the run. If there are too many, those that asked last.
+/// Builds the display state of the clients. If there are too many, keeps those with the most recent requests.
 pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
     let (operations, trace) = (words.run.history().operations(), words.run.trace());
     let asked = operations.partition_point(|operation| operation.called <= frame.at);
@@ -68,7 +70,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
         .map(|place| errand(words, &trace.records()[place?], *id));
         let operation =
             past.iter().rev().take(LOOK_BACK).find(|operation| operation.command.request.client == *id);
-        // Of the events of one moment, only some may be on show.
+        // The frame may include only some of the events that share its timestamp.
         let is_out = last.as_ref().is_some_and(|last| !last.is_answer && last.at == frame.at);
         let answered = |(at, _, outcome): (Time, NodeId, Outcome)| {
             let is_heard =
@@ -79,7 +81,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
         let is_wrong = outcome.and(operation).is_some_and(|operation| {
             words.run.violations().iter().any(|violation| is_wrong_answer(operation, violation))
         });
-        // A real workload has many such answers, among which the wrong one must stand out.
+        // Real workloads have many failed compare-and-sets, so only highlight one that violates a property.
         let is_routine =
             outcome == Some(Outcome::Differs) && !is_wrong && !words.run.literals().keys.is_empty();
         last.iter_mut().for_each(|last| last.is_wrong = is_wrong && last.is_answer);
@@ -101,8 +103,9 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
     ids.iter().map(client).collect()
 }
 
-/// Gives each client its side of a partition: that of the node at which it is located, or else of the node that it talks
-/// to. A client that picks any node has no side. Among sites, only a client that stands at one has a side.
+/// Places each client on the same side of a partition as the node at which it is located or, failing that, the node
+/// that it contacts. A client that may pick any node has no side. If there are sites, only clients located at a
+/// site have a side.
 pub(super) fn locate(words: &Wording, scene: &mut Scene) {
     for client in &mut scene.clients {
         let plan = words.run.plan().clients.get(usize::from(client.id.0));
@@ -146,7 +149,7 @@ pub(crate) fn client_of(record: &Record) -> Option<ClientId> {
     }
 }
 
-/// The message of a client in a record.
+/// Returns the message in a record if it belongs to the client `id`.
 fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<Errand> {
     client_of(record).filter(|client| *client == id)?;
     let (at, node, detail) = (record.at(), record.node, record.detail());
@@ -154,7 +157,7 @@ fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<Errand> {
         let is_lost = record.kind == Kind::Unheard;
         Some(Errand { at, node, text: words.request(command.op), is_answer: false, is_lost, is_wrong: false })
     } else if let Detail::Return { outcome, .. } | Detail::LostAnswer { outcome, .. } = detail {
-        // A client that gives up has got no message.
+        // A client that times out has not received a message.
         let is_lost = record.kind == Kind::Unheard || outcome == Outcome::Unknown;
         Some(Errand { at, node, text: words.answer(outcome), is_answer: true, is_lost, is_wrong: false })
     } else {

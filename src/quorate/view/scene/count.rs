@@ -1,4 +1,4 @@
-//! The state of the votes at a moment, for a bar beside the picture.
+//! The voting state at the playhead, for the votes bar beside the diagram.
 
 use super::wording::Wording;
 use super::{BUILDERS, Scene, Subject, network, quorums};
@@ -14,11 +14,11 @@ pub fn weights_matter(spec: &Spec, layout: &Layout) -> bool {
     !(needs_all || layout.promotes || layout.ignores_votes || layout.has_numbers)
 }
 
-/// Who has said yes, who is down, and who is cut off from whom.
+/// The nodes that have voted yes, the crashed nodes and the sides of any partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Count {
-    /// The quorums that the picture shows, each with its hue; the latest last.
+    /// The quorums shown in the diagram, each with its hue, from oldest to newest.
     pub quorums: Vec<(NodeSet, u8)>,
     /// The nodes that have crashed.
     pub down: NodeSet,
@@ -27,7 +27,7 @@ pub struct Count {
 }
 
 impl Count {
-    /// The votes in the scene of a moment, or in the picture of the quorums alone if it `is_trial`.
+    /// Computes the voting state for the scene at `frame`, or for the quorums-only diagram if `is_quorum_view` is set.
     #[must_use]
     pub fn of(layout: &Layout, run: &dyn Cluster, frame: &Frame, is_trial: bool) -> Self {
         let words = Wording::new(run, layout, Lang::default());

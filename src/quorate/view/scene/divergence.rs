@@ -1,5 +1,5 @@
-//! Logs that have left the committed history. Where each transaction builds on the one before, as in Zab, an entry that
-//! conflicts with a committed one takes all later entries with it.
+//! Highlights logs that have diverged from the committed history. If each transaction builds on the previous one,
+//! as in Zab, an entry that conflicts with a committed entry also invalidates all later entries.
 
 use super::Scene;
 use super::aside::{Aside, Slot};
@@ -8,7 +8,7 @@ use super::wording::{Fill, Wording};
 use crate::model::{Index, NodeSet, said};
 use crate::sim::Frame;
 
-/// Marks the diverged entries in the logs, and names them at the first node that has any.
+/// Marks the diverged log entries, and adds a label to the first node that has any.
 pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let Aside::Logs(table) = &mut scene.aside else { return };
     let Some(furthest) = frame.nodes.iter().max_by_key(|node| node.commit) else { return };
@@ -20,7 +20,7 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
             (own != other).then_some((index, own, other))
         };
         let first = Index(table.first).through(committed.commit).find_map(conflict);
-        // Two committed entries in conflict are a violation, which has its own picture.
+        // A conflict between two committed entries is a violation, which is drawn separately.
         let Some((index, own, other)) = first.filter(|(index, ..)| *index > seen.commit) else { continue };
         for slot in row.slots.iter_mut().skip((index.0 - table.first) as usize) {
             if let Slot::Entry(tag, _) = slot {

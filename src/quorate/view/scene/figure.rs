@@ -1,5 +1,5 @@
-//! Reduces a scene to a small figure, whose reader knows nothing of Quorate: fewer symbols, and counts that say how many
-//! votes are needed.
+//! Simplifies a scene into a small figure for readers who do not know Quorate. The figure uses fewer symbols and
+//! states how many votes are needed.
 
 use super::aside::{Aside, Slot, Table, add_tails};
 use super::quorums::{Quorums, component_rule, with_tie};
@@ -13,7 +13,7 @@ use crate::view::names;
 pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     scene.is_figure = true;
     scene.drop_bars();
-    // A link between sites needs a grid with room for it, so its latency gives way to a partition.
+    // Links between sites need extra space, so omit those that only show a latency during a partition.
     let is_parted = !scene.sides.is_empty();
     let has_room = scene.sites.len() == 2 || words.run.faults().is_empty();
     scene.trunks.retain(|trunk| {
@@ -40,7 +40,8 @@ pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
     add_tails(words, frame, scene);
 }
 
-/// Proposers take the place of their clients. Each keeps the value that it is asked for, even later, and its last row.
+/// Removes the clients and lets the proposers represent them. Each proposer's card keeps only its requested value,
+/// even if the request comes later, and its last row.
 fn simplify_proposers(words: &Wording, scene: &mut Scene) {
     let trace = words.run.trace();
     scene.clients.clear();
@@ -58,8 +59,8 @@ fn simplify_proposers(words: &Wording, scene: &mut Scene) {
     }
 }
 
-/// An acceptor shows the value that it has accepted, without its ballot, or else its promise. The label moves to the
-/// head of the card, which leaves the whole row to the value.
+/// Reduces each acceptor's card to its accepted value without the ballot, or to its promise if it has accepted
+/// nothing. The label moves to the card's header so that the value can use the whole row.
 fn simplify_acceptors(scene: &mut Scene) {
     for node in scene.groups[1].group.nodes.iter() {
         let actor = &mut scene.actors[node.index()];
@@ -77,7 +78,7 @@ fn simplify_acceptors(scene: &mut Scene) {
     }
 }
 
-/// Leaves out the epochs of quorums, unless two quorums conflict.
+/// Removes the epochs from quorum labels, unless two quorums conflict.
 fn drop_epochs(words: &Wording, scene: &mut Scene) {
     let name = words.layout.epoch.unwrap_or(words.spec.epoch.name).get(words.lang);
     let start = format!("{}{name} ", words.lang.marks().comma);
@@ -88,7 +89,8 @@ fn drop_epochs(words: &Wording, scene: &mut Scene) {
     }
 }
 
-/// Leaves out the arrow of a request whose node has crashed since, because it would seem not to have arrived.
+/// Hides a request's arrow if the receiving node has since crashed, because the request would appear not to have
+/// arrived.
 fn drop_received_requests(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let trace = words.run.trace();
     for client in &mut scene.clients {
@@ -102,7 +104,7 @@ fn drop_received_requests(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
 }
 
-/// Draws circles in place of cards that only count votes or watch servers.
+/// Replaces cards with circles if they only show vote counts or the status of monitored servers.
 fn simplify_nodes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let has_components = component_rule(words, frame, NodeId(0)).is_some();
     if has_components || words.layout.promotes {
@@ -114,12 +116,12 @@ fn simplify_nodes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     for ((actor, full), node) in
         scene.actors.iter_mut().zip(actors::of(words, frame, false)).zip(&frame.nodes)
     {
-        // A role that the writer has named is worth showing.
+        // Always show a role that the author has renamed.
         let is_named =
             |role: &String| role != names::role(words.spec, node, words.lang) && !arbiters.contains(node.id);
         actor.role = actor.role.take().or(full.role.filter(is_named));
         actor.has_pips = false;
-        // All members of a primary component take writes, so its leader is shown as one of them.
+        // All members of a primary component accept writes, so its leader is shown as an ordinary member.
         if has_components && actor.leads {
             (actor.leads, actor.is_crowned) = (false, false);
             if actor.health == Health::Up {
@@ -130,13 +132,14 @@ fn simplify_nodes(words: &Wording, frame: &Frame, scene: &mut Scene) {
         if is_weighted && actor.votes.is_none() {
             actor.votes = Some(said!(words.lang, "{votes} votes", votes = actor.weight));
         }
-        // A name such as “arbiter” is not repeated.
+        // Do not repeat a label such as “arbiter” if it is also the node's name.
         actor.votes.take_if(|duty| duty.eq_ignore_ascii_case(&actor.name));
     }
 }
 
-/// Says how many of the needed votes each side has, or the nodes that are up if these are too few. That replaces the
-/// quorums of single decisions, unless two of them fail to overlap.
+/// Labels each side of a partition with its votes and the number needed. Without a partition, adds a note if the
+/// running nodes have too few votes. These labels replace the quorums of individual decisions, unless two of those
+/// are disjoint.
 fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     if is_rule_unused(words, frame) {
         return scene.sides.iter_mut().for_each(|side| side.verdict = None);
@@ -144,7 +147,7 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let up: NodeSet =
         frame.nodes.iter().filter(|node| node.health != Health::Crashed).map(|node| node.id).collect();
     let latest = |nodes: NodeSet| nodes.iter().map(|node| (frame.nodes[node.index()].epoch, node)).max();
-    // A side that has formed a new primary component has done so with its votes in the one before the partition.
+    // A side that formed a new primary component used its votes in the component from before the partition.
     let oldest = scene.sides.iter().filter_map(|side| latest(side.nodes)).min();
     let before = oldest.and_then(|(_, node)| component_rule(words, frame, node));
     let count = |nodes: NodeSet| {
@@ -172,7 +175,7 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let all = NodeSet::full(frame.nodes.len());
     let lack = count(all).filter(|(_, is_enough)| !is_enough && scene.sides.is_empty() && all.len() > 1);
     let is_told = lack.is_some() || scene.sides.iter().any(|side| side.verdict.is_some());
-    // In boxes, the chips below the servers show who holds a write.
+    // In site boxes, the chips below the servers already show which of them store a write.
     if scene.quorums.gap.is_none() && is_told || words.layout.promotes && !scene.sites.is_empty() {
         (scene.quorums.shown, scene.quorums.both) = (Vec::new(), NodeSet::EMPTY);
     }
@@ -189,7 +192,8 @@ fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
 }
 
-/// Marks it as a failure if several sides of a partition have a quorum of the same rule.
+/// Labels the sides of a partition as rival quorums (a split brain) if more than one side satisfies the same quorum
+/// rule.
 fn mark_rival_sides(words: &Wording, frame: &Frame, scene: &mut Scene) {
     let verdicts = scene.sides.iter_mut().filter_map(|side| side.verdict.as_mut());
     let rivals: Vec<_> = verdicts.filter(|(_, has_quorum)| *has_quorum).collect();
@@ -200,8 +204,8 @@ fn mark_rival_sides(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
 }
 
-/// Closes up the logs without their no-ops. These stay if one has a quorum on show, or if the indices are needed to explain
-/// a log that is incomplete, or a value that different logs have at different indices.
+/// Removes no-op entries from the log table. They are kept if a no-op's quorum is displayed, or if the indices are
+/// needed because a log is incomplete or different logs have the same value at different indices.
 fn drop_empty_entries(table: &mut Table, quorums: &mut Quorums) {
     let is_empty = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.text == NOTHING);
     let slots = || table.rows.iter().flat_map(|row| &row.slots);
@@ -232,20 +236,21 @@ fn drop_empty_entries(table: &mut Table, quorums: &mut Quorums) {
     table.has_indices = false;
 }
 
-/// Whether quorums are optional, as when a primary need not wait for its backups, and none has been asked for so far.
+/// Returns whether quorums are optional, as when a primary need not wait for its backups, and no node has needed
+/// one so far.
 pub(super) fn is_rule_unused(words: &Wording, frame: &Frame) -> bool {
     let is_optional =
         words.spec.phases.len() == 1 && words.spec.must_meet.is_empty() && !words.layout.is_unanimous;
     is_optional && words.run.quorums().is_empty() && frame.nodes.iter().all(|node| node.gathering.is_none())
 }
 
-/// Whether one number of votes decides every phase.
+/// Returns whether every phase uses the same vote threshold.
 pub(crate) fn has_one_threshold(rule: &Rule) -> bool {
     let is_same = |phase| rule.other(phase).is_none() && rule.threshold(phase) == rule.threshold(0);
     rule.next().is_none() && (0..rule.phases()).all(is_same)
 }
 
-/// Leaves out the epochs of entries and who knows of a commit, and explains only the symbols that are there.
+/// Hides the entries' epochs and which nodes know of a commit, and limits the legend to the symbols in use.
 fn simplify_logs(words: &Wording, table: &mut Table) {
     let (lang, mut has_dashed, mut has_nothing) = (words.lang, false, false);
     for slot in table.rows.iter_mut().flat_map(|row| &mut row.slots) {

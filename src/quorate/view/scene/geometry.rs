@@ -1,12 +1,12 @@
 //! Points, rectangles and the widths of texts, in the units of a scene.
 
-/// The size of the smallest letters. A unit is never less than a pixel.
+/// The smallest legible font size. A scene unit is always at least one pixel.
 pub(crate) const LEGIBLE: f64 = 11.0;
 
-/// A position or a size: horizontally, and vertically downwards.
+/// A position or size as `(x, y)`, with y increasing downwards.
 pub(crate) type Point = (f64, f64);
 
-/// A rectangle, by its centre and its size.
+/// A rectangle defined by its centre and size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Rect {
     pub x: f64,
@@ -20,7 +20,6 @@ impl Rect {
         Self { x, y, w, h }
     }
 
-    /// The rectangle between two corners.
     pub(crate) fn between((left, top): Point, (right, bottom): Point) -> Self {
         Self { x: (left + right) / 2.0, y: (top + bottom) / 2.0, w: right - left, h: bottom - top }
     }
@@ -45,37 +44,35 @@ impl Rect {
         self.y + self.h / 2.0
     }
 
-    /// The rectangle with a margin on each side.
+    /// Returns the rectangle expanded by a margin on each side.
     pub(crate) fn grown(&self, by: f64) -> Self {
         Self { w: self.w + 2.0 * by, h: self.h + 2.0 * by, ..*self }
     }
 
-    /// The smallest rectangle around both.
+    /// Returns the smallest rectangle that contains both rectangles.
     pub(crate) fn with(self, other: Self) -> Self {
         let corner = (self.left().min(other.left()), self.top().min(other.top()));
         Self::between(corner, (self.right().max(other.right()), self.bottom().max(other.bottom())))
     }
 
-    /// The area that both cover.
     pub(crate) fn overlap(&self, other: &Self) -> f64 {
         let wide = self.right().min(other.right()) - self.left().max(other.left());
         let high = self.bottom().min(other.bottom()) - self.top().max(other.top());
         wide.max(0.0) * high.max(0.0)
     }
 
-    /// Whether the two overlap. Either may be a point.
+    /// Returns whether the rectangles overlap. Either may have zero size.
     pub(crate) fn meets(&self, other: &Self) -> bool {
         2.0 * (self.x - other.x).abs() < self.w + other.w && 2.0 * (self.y - other.y).abs() < self.h + other.h
     }
 
-    /// Whether a segment runs through it.
     pub(crate) fn is_crossed(&self, [from, to]: [Point; 2]) -> bool {
         let Self { x, y, w, h } = Self::between(from, to);
         self.meets(&Self { x, y, w: w.abs(), h: h.abs() })
             && 2.0 * (w * (self.y - y) - h * (self.x - x)).abs() <= w.abs() * self.h + h.abs() * self.w
     }
 
-    /// Its point that is nearest to another one.
+    /// Returns the point in the rectangle that is nearest to `point`.
     pub(crate) fn nearest(&self, point: Point) -> Point {
         Self::at(point, (0.0, 0.0)).within(self).centre()
     }
@@ -84,14 +81,15 @@ impl Rect {
         (x - self.x).abs() <= self.w / 2.0 && (y - self.y).abs() <= self.h / 2.0
     }
 
-    /// The nearest rectangle of this size within another one.
+    /// Moves the rectangle by the shortest distance that puts it inside `outer`.
     pub(crate) fn within(&self, outer: &Self) -> Self {
         let inside = |at: f64, middle: f64, spare: f64| at.min(middle + spare).max(middle - spare);
         let x = inside(self.x, outer.x, ((outer.w - self.w) / 2.0).max(0.0));
         Self { x, y: inside(self.y, outer.y, ((outer.h - self.h) / 2.0).max(0.0)), ..*self }
     }
 
-    /// The point of the edge in a direction from the centre; that of the inscribed ellipse if it `is_round`.
+    /// Returns the point at which a ray from the centre crosses the edge, or the inscribed ellipse if `is_round` is
+    /// set.
     pub(crate) fn edge(&self, (dx, dy): Point, is_round: bool) -> Point {
         let (u, v) = (dx.abs() / (self.w / 2.0), dy.abs() / (self.h / 2.0));
         let far = if is_round { u.hypot(v) } else { u.max(v) }.max(1e-9);
@@ -99,7 +97,7 @@ impl Rect {
     }
 }
 
-/// The point at a share of the way from one to the other.
+/// Interpolates linearly between two points.
 pub(crate) fn along(from: Point, to: Point, share: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
@@ -108,27 +106,25 @@ pub(crate) fn distance(from: Point, to: Point) -> f64 {
     (to.0 - from.0).hypot(to.1 - from.1)
 }
 
-/// The direction from one point to another, of length 1.
+/// Returns the unit vector from one point towards another.
 pub(crate) fn direction(from: Point, to: Point) -> Point {
     let length = distance(from, to).max(1e-9);
     ((to.0 - from.0) / length, (to.1 - from.1) / length)
 }
 
-/// The distance of a point from a segment.
 pub(crate) fn beside(point: Point, from: Point, to: Point) -> f64 {
     let (u, length) = (direction(from, to), distance(from, to).max(1e-9));
     let share = ((point.0 - from.0) * u.0 + (point.1 - from.1) * u.1) / length;
     distance(point, along(from, to, share.clamp(0.0, 1.0)))
 }
 
-/// The mean of some points.
 pub(crate) fn middle(points: impl Iterator<Item = Point>) -> Point {
     let (sum, count) =
         points.fold(((0.0, 0.0), 0.0), |((x, y), count), (a, b)| ((x + a, y + b), count + 1.0));
     (sum.0 / f64::max(count, 1.0), sum.1 / f64::max(count, 1.0))
 }
 
-/// The approximate width of a bold text, as the viewer's font is not known.
+/// Estimates the width of bold text. It cannot be measured because the viewer's font is unknown.
 pub(crate) fn width(text: &str, size: f64) -> f64 {
     let letter = |letter: char| match letter {
         'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.37,
@@ -141,7 +137,8 @@ pub(crate) fn width(text: &str, size: f64) -> f64 {
     text.chars().map(letter).sum::<f64>() * size
 }
 
-/// A text cut to a width, with an ellipsis before its last two letters: names often differ only there.
+/// Shortens text to fit a width. The ellipsis goes before the last two characters, because names often differ only
+/// there.
 pub(crate) fn shortened(text: &str, size: f64, most: f64) -> String {
     let mut out = text.to_owned();
     if width(text, size) > most {

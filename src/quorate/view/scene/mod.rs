@@ -1,5 +1,5 @@
-//! The scene: what the picture of a moment shows, in the vocabulary of [`crate::model::picture`], and where it stands.
-//! [`crate::draw::Stage`] draws it.
+//! Builds the scene, which describes what the cluster diagram shows at one point in time and where each element
+//! goes. It uses the types in [`crate::model::picture`] and is drawn by [`crate::draw::Stage`].
 //!
 //! When space is limited, the layout removes detail before it shrinks text below 11 px. It first drops rows from the
 //! cards, and then replaces the cards with circles. `tests/scenario/pictures.rs` checks that the diagram shows
@@ -56,10 +56,11 @@ use quorums::Quorums;
 pub(crate) use trial::{Subject, picked_groups};
 use wording::{Tag, Wording};
 
-/// The most nodes that are drawn with their state. More become plain circles.
+/// The maximum number of nodes that are drawn with their state. Larger clusters are drawn as plain circles.
 pub(crate) const DETAILED_MAX: usize = 15;
 
-/// The functions for sites, partitions, stakes and quorums alone, which the first picture of the page does without.
+/// Lazily loaded functions for features that the playground's initial diagram does not need, such as sites,
+/// partitions, stakes and the quorums-only view.
 struct Builders {
     sites: fn(&Wording, &Frame, &[Side], &mut Vec<Link>) -> sites::Sites,
     plots: fn(&places::Needs) -> Option<places::Places>,
@@ -96,12 +97,12 @@ impl Functions for Builders {
 
 static BUILDERS: Late<Builders> = Late::empty();
 
-/// Makes these visible in a page that is split into parts.
+/// Registers the lazy scene builders when their wasm part is loaded.
 pub(crate) fn fill() {
     BUILDERS.fill();
 }
 
-/// The contents of a picture.
+/// The contents of the cluster diagram at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Scene {
     /// All nodes, in order.
@@ -115,27 +116,27 @@ pub(crate) struct Scene {
     pub links: Vec<Link>,
     pub sites: Vec<sites::Ground>,
     pub trunks: Vec<sites::Trunk>,
-    /// The last values in each node's log, which stand below it if there is no table.
+    /// The last values in each node's log, which appear below the node if there is no log table.
     pub tails: Vec<(NodeId, Vec<Tag>)>,
-    /// Whether it is a small figure in another page.
+    /// Whether the scene is a small figure embedded in another page.
     pub is_figure: bool,
     /// Whether each server has its epoch in its circle and its vote below it.
     pub has_voters: bool,
 }
 
-/// A group of the layout, with its texts.
+/// A group of nodes from the layout, with its title and footer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Crew {
     pub group: Group,
     pub title: Option<String>,
-    /// The log and the rows at the foot of a replicated group.
+    /// The log shown in the footer of a replicated group.
     pub log: Option<Table>,
     pub lines: Vec<Line>,
 }
 
 impl Scene {
-    /// The scene of a moment. If it `is_told`, it leaves out what a story would not mention. `violation` is the index
-    /// of one whose quorums are wanted.
+    /// Builds the scene for a frame. If `is_narrated` is set, details that a story would not mention are omitted.
+    /// `violation` is the index of a violation whose quorums should be shown.
     pub(crate) fn of(words: &Wording, frame: &Frame, is_told: bool, violation: Option<usize>) -> Self {
         let mut actors = actors::of(words, frame, is_told);
         let crew = |(place, group): (usize, &Group)| {
@@ -189,7 +190,7 @@ impl Scene {
         scene
     }
 
-    /// Reduces the scene of a moment to what a small figure can explain.
+    /// Simplifies the scene for use as a small figure.
     pub(crate) fn simplify(&mut self, words: &Wording, frame: &Frame) {
         if let Some(late) = BUILDERS.get() {
             (late.figure)(words, frame, self);
@@ -203,7 +204,8 @@ impl Scene {
         }
     }
 
-    /// Shows signed votes as quorums instead of as bars, except for the evidence after a fork.
+    /// Replaces the side panel's stake bars with quorum outlines in the diagram, unless the panel shows the
+    /// evidence for a fork.
     pub(crate) fn drop_bars(&mut self) {
         if let Aside::Stakes(stakes) = &mut self.aside
             && stakes.proof.is_none()
@@ -219,12 +221,13 @@ impl Crew {
     }
 }
 
-/// The rule by which a node counts.
+/// Returns the quorum rule that a node uses.
 fn rule_of<'a>(words: &Wording<'a>, node: &'a NodeFrame) -> &'a Rule {
     node.rule.as_ref().unwrap_or(words.run.rule())
 }
 
-/// The rules that decide at a moment: one for each set of voters. Where nodes differ, that of the latest epoch counts.
+/// Returns the quorum rules in effect in a frame, one for each set of voters. If nodes disagree, the rule from the
+/// latest epoch is used.
 fn rules<'a>(words: &Wording<'a>, frame: &'a Frame) -> Vec<&'a Rule> {
     let mut nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(|node| node.weight > 0).collect();
     nodes.sort_by_cached_key(|node| u64::from(u32::MAX - node.epoch));

@@ -1,41 +1,43 @@
-//! The network in a scene: the sides of a partition with their votes, and the links that matter.
+//! The network in a scene: the sides of a partition with their votes, and the links to draw.
 
 use super::wording::Wording;
 use super::{DETAILED_MAX, rules};
 use crate::model::{NodeId, NodeSet, Rule, Weight, said};
 use crate::sim::{FaultType, Frame, Health};
 
-/// The most links that are drawn.
+/// The maximum number of links to draw in a large cluster.
 const LINKS_MAX: usize = 120;
 
-/// Nodes that are cut off from all others.
+/// One side of a network partition.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Side {
     pub nodes: NodeSet,
-    /// Its votes, and whether they are a quorum; `None` if there are no quorums, or it has no voter.
+    /// A label for the side's votes, and whether they form a quorum. `None` if the protocol has no quorums or the
+    /// side has no voters.
     pub verdict: Option<(String, bool)>,
 }
 
-/// A link that is drawn.
+/// A network link shown in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Link {
     pub from: NodeId,
     pub to: NodeId,
     pub state: LinkState,
-    /// Whether the state is that of both directions.
+    /// Whether the state applies in both directions.
     pub is_mutual: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum LinkState {
-    /// A link of the protocol's own graph.
+    /// A healthy link in the protocol's own topology.
     Plain,
     Cut,
-    /// With the additional delay in words.
+    /// A slow link, with a label for its additional delay.
     Slow(String),
 }
 
-/// The sides of a partition, by their first nodes; empty if messages can get from any node to any other, or back.
+/// Returns the sides of a partition, ordered by their first node, or an empty list if the network is connected. A
+/// link that works in either direction connects its nodes.
 pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
     let all = NodeSet::full(frame.nodes.len());
     let (mut left, mut sides) = (all, Vec::new());
@@ -59,7 +61,7 @@ pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
     sides
 }
 
-/// The votes of the nodes on a side that are not down.
+/// Describes the votes of a side's running nodes, and returns whether they form a quorum.
 fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
     let lang = words.lang;
     let is_up = |node: NodeId| frame.nodes[node.index()].health != Health::Crashed;
@@ -71,7 +73,7 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
             all if all.len() == rule.phases() => said!(lang, "a quorum"),
             [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase(*first)),
         };
-        // Counts cannot explain a written rule.
+        // A vote count cannot explain a custom quorum rule.
         let completed = (0..rule.phases())
             .fold(up, |set, phase| rule.other(phase).map_or(set, |own| set.or(own.nearest(set))));
         let would_do =
@@ -92,18 +94,19 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
         .reduce(|one, other| (format!("{}{}{}", one.0, lang.marks().semicolon, other.0), one.1 && other.1))
 }
 
-/// The weight of some nodes as a share of all: `2 of 5 votes`. Where votes do not decide, nodes are counted.
+/// Formats the weight of `nodes` relative to the total, such as `2 of 5 votes`. Under a custom quorum rule, counts
+/// nodes instead.
 pub(super) fn share(words: &Wording, rule: &Rule, phase: usize, nodes: NodeSet) -> String {
     counted(words, rule, phase, votes_of(rule, phase, nodes))
 }
 
-/// The weight of some nodes, and that of all.
+/// Returns the weight of `nodes` and the total weight.
 pub(super) fn votes_of(rule: &Rule, phase: usize, nodes: NodeSet) -> (Weight, Weight) {
     let votes = rule.votes(phase);
     (votes.weight(nodes), votes.total())
 }
 
-/// Such a pair in words.
+/// Formats a weight and a total as `2 of 5 votes`, or as `2 of 5 nodes` under a custom quorum rule.
 pub(super) fn counted(
     words: &Wording,
     rule: &Rule,
@@ -116,7 +119,8 @@ pub(super) fn counted(
     }
 }
 
-/// The links that are cut within a side, those that are slow, and those of the protocol's graph unless it is complete.
+/// Returns the links to draw: cut links within one side, slow links, and the protocol's topology unless it is a
+/// complete graph.
 pub(super) fn links(words: &Wording, frame: &Frame, sides: &[Side]) -> Vec<Link> {
     let count = frame.nodes.len();
     let lasting = words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at));

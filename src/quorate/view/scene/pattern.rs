@@ -1,15 +1,15 @@
-//! The arrangement of a group's members, as points in a square of side 1.
+//! Arranges the members of a node group as points in the unit square.
 
 use crate::model::picture::Places;
 use std::f64::consts::TAU;
 
-/// A position, horizontally and vertically; the layout treats both axes alike.
+/// A position or size as `[x, y]`, so that the layout can index it by axis.
 pub(super) type Spot = [f64; 2];
 
-/// From this number on, the members of a ring stand at equal distances along it instead of equal angles.
+/// The minimum ring size at which members are spaced by equal arc length instead of equal angle.
 const EVEN_FROM: usize = 10;
 
-/// The points for a number of members. A line runs along the axis `cross` and is folded after `abreast` members.
+/// Returns the positions of `count` members. A line runs along the axis `cross` and wraps after `per_line` members.
 pub(super) fn points(places: &Places, count: usize, cross: usize, abreast: usize) -> Vec<Spot> {
     let mut points = if let Places::Rows(sizes) = places {
         rows(sizes, count)
@@ -38,7 +38,7 @@ pub(super) fn points(places: &Places, count: usize, cross: usize, abreast: usize
     points
 }
 
-/// Centred rows. Members beyond them get a row of their own.
+/// Arranges members in centred rows of the given sizes. Any remaining members form an extra row.
 fn rows(sizes: &[usize], count: usize) -> Vec<Spot> {
     let mut points = Vec::new();
     for (row, size) in sizes.iter().chain(&[count]).enumerate() {
@@ -48,7 +48,7 @@ fn rows(sizes: &[usize], count: usize) -> Vec<Spot> {
     points
 }
 
-/// Points clockwise from the top.
+/// Arranges members on a ring, clockwise from the top.
 fn ring(count: usize, cross: usize) -> Vec<Spot> {
     const FINE: usize = 720;
     let point = |turn: f64| [libm::sin(turn * TAU), -libm::cos(turn * TAU)];
@@ -72,8 +72,8 @@ fn ring(count: usize, cross: usize) -> Vec<Spot> {
     (0..count).map(next).collect()
 }
 
-/// The least span along the axis `main` at which cells of a size do not overlap, given the span across it; `None` if
-/// no span is enough.
+/// Returns the minimum span along the axis `main` at which cells of the given size do not overlap, given the span
+/// on the other axis. Returns `None` if they overlap at any span.
 pub(super) fn least_span(
     points: &[Spot],
     cell: Spot,
@@ -95,7 +95,7 @@ pub(super) fn least_span(
     Some(least)
 }
 
-/// The span along an axis at which the nearest different positions are a step apart.
+/// Returns the span along an axis at which the closest distinct positions are `step` apart.
 pub(super) fn spread(points: &[Spot], axis: usize, step: f64) -> f64 {
     let gaps = points.iter().flat_map(|one| points.iter().map(|other| one[axis] - other[axis]));
     step / gaps.filter(|gap| *gap > 1e-3).fold(f64::INFINITY, f64::min)

@@ -1,8 +1,9 @@
-//! The positions in a scene. Clients, groups and the picture beside them stand in a row, or on a phone in a column. The
-//! scene is laid out in units of its own, at the greatest zoom at which nothing overlaps. Where a zoom of 1 is too
-//! large, things shrink, but letters stay legible; then cards have fewer rows; then the nodes are plain circles.
+//! Computes the positions of a scene's elements. Clients, node groups and the side panel form a row, or a column on
+//! a phone. The layout uses scene units and picks the largest zoom at which nothing overlaps. If the scene does not
+//! fit at zoom 1, elements shrink as far as legible text allows, then cards lose rows, and finally nodes become
+//! plain circles.
 //!
-//! `www/first.js` repeats this for the first picture of the page.
+//! `www/first.js` duplicates this layout for the playground's initial diagram.
 
 use super::aside::Aside;
 use super::geometry::{LEGIBLE, Point, Rect, width};
@@ -12,35 +13,35 @@ use crate::model::picture::{Body, Frame, Places as Pattern};
 use crate::model::{NodeId, NodeSet};
 use std::ops::RangeInclusive;
 
-/// Below this width in pixels, cards are narrow.
+/// The diagram width in pixels below which the compact layout for phones is used.
 pub(crate) const NARROW: f64 = 560.0;
 /// Below this height in pixels, a narrow picture is not enlarged, because its labels need the room.
 const LOW: f64 = 330.0;
-/// The scale of a ring that is squeezed to keep its logs in a narrow picture, and its greatest height beside them.
+/// The scale and the maximum height (in scene units) of a ring of nodes that is shrunk to leave room for the log table.
 const SQUEEZED: (f64, f64) = (0.6, 150.0);
-/// The most plain circles that keep their whole names.
+/// The maximum number of nodes for which plain circles still show full names.
 const NAMED_MAX: usize = 9;
-/// The least scale at which nodes are drawn with their state.
+/// The minimum scale at which nodes are drawn with their state.
 pub(super) const READABLE: f64 = 0.56;
-/// The width of the longest name that is kept whole, in font sizes.
+/// The maximum width of a name before it is shortened, in ems.
 pub(crate) const NAME_MAX: f64 = 12.5;
-/// The least scale at which clients stand beside plain circles.
+/// The minimum scale at which clients are drawn beside plain circles.
 const WITH_CLIENTS: f64 = 0.3;
-/// The radius of a plain circle.
 const DOT: f64 = 14.0;
-/// The factor between two zooms that are tried.
+/// The ratio between successive zoom levels when searching for a fit.
 pub(super) const STEP: f64 = 0.96;
-/// The gain in zoom for which a row is turned into a column, or back.
+/// How many times larger the diagram must become before the layout switches from its preferred direction
+/// (horizontal or vertical) to the other.
 const TURN: f64 = 1.3;
-/// The least width of logs that the scenario gives, in slots.
+/// The minimum width of the log table, in slots, if the scenario specifies initial logs.
 const GIVEN_SLOTS: u8 = 9;
-/// The room at each edge.
+/// The margin at each edge of the diagram.
 const MARGIN: f64 = 12.0;
 
-/// The sizes of things.
+/// The dimensions of the diagram's elements, in scene units.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Sizes {
-    /// The factor by which things have shrunk, at most 1.
+    /// The factor by which the elements have been scaled down, at most 1.
     pub scale: f64,
     /// The font size of ordinary text.
     pub font: f64,
@@ -50,11 +51,11 @@ pub(crate) struct Sizes {
     pub card: f64,
     pub head: f64,
     pub row: f64,
-    /// The width and height of a slot of a log, with the gap beside it.
+    /// The width and height of a log slot, including the gap beside it.
     pub slot: Point,
     /// The size of a client.
     pub client: Point,
-    /// The height of a group's title, the room inside a box, and the height of a bar below its row.
+    /// The height of a group's title.
     pub title: f64,
     pub inset: f64,
     pub bar: f64,
@@ -85,7 +86,7 @@ const TIGHT: Sizes = Sizes {
 };
 
 impl Sizes {
-    /// The sizes at a scale. What holds text shrinks only as far as legible letters allow.
+    /// Scales the sizes down. Elements that contain text only shrink as far as the text stays legible.
     fn shrunk(self, scale: f64) -> Self {
         let font = (self.font * scale).max(LEGIBLE);
         let of = |length: f64, letters: f64| (length * scale).max(letters * font);
@@ -109,16 +110,17 @@ impl Sizes {
 #[derive(Clone, Copy)]
 struct Detail {
     has_aside: bool,
-    /// Whether a ring may lose its proportions, and the clients stand wherever there is room.
+    /// Whether the ring of nodes may be flattened, and the clients moved into any free space, to make room for the
+    /// log table.
     is_squeezed: bool,
-    /// The most rows of a card; `None`: the nodes are plain circles.
+    /// The maximum number of rows per card, or `None` to draw nodes as plain circles.
     rows: Option<usize>,
 }
 
-/// All of a scene that decides its positions.
+/// The properties of a scene that determine its layout.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Needs {
-    /// The size of the picture in pixels, and the greatest zoom.
+    /// The size of the diagram in pixels.
     pub(super) size: Point,
     pub(super) zoom: f64,
     pub(super) groups: Vec<Need>,
@@ -126,18 +128,18 @@ pub(crate) struct Needs {
     pub(super) nodes: Vec<(f64, u8)>,
     /// For each client, the nodes on its side of a partition.
     pub(super) clients: Vec<NodeSet>,
-    /// The kind of picture beside the nodes, with the number of its rows.
+    /// The kind of side panel and its number of rows.
     pub(super) aside: Option<(Beside, usize)>,
     pub(super) sides: Vec<NodeSet>,
     /// The nodes of each site, and the width of its name at font size 1.
     pub(super) sites: Vec<(NodeSet, f64)>,
-    /// For each client, the node at whose site it stands.
+    /// For each client, the node at whose site it is drawn.
     pub(super) homes: Vec<Option<NodeId>>,
-    /// The nodes whose last entries become chips where there is no room for the logs.
+    /// The nodes whose last entries are shown as chips if there is no room for the log table.
     pub(super) with_logs: NodeSet,
     /// Whether links are drawn between the sites.
     pub(super) has_trunks: bool,
-    /// Whether one of these is cut, and no wall shows that.
+    /// Whether any link between sites is cut without a partition line to show it.
     pub(super) has_cuts: bool,
     pub(super) is_figure: bool,
     pub(super) has_voters: bool,
@@ -145,7 +147,7 @@ pub(crate) struct Needs {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Beside {
-    /// With the least number of slots that they are wide.
+    /// The log table, with its minimum width in slots.
     Logs(u8),
     Chosen,
     Levels,
@@ -159,56 +161,56 @@ pub(super) struct Need {
     pub(super) pattern: Pattern,
     pub(super) is_boxed: bool,
     pub(super) has_title: bool,
-    /// The most rows and bars that a member has, and the rows at the foot.
+    /// The largest number of card rows that any member has.
     pub(super) rows: usize,
     pub(super) bars: usize,
     pub(super) foot: usize,
 }
 
-/// The positions of everything.
+/// The computed positions and sizes of all elements in a scene.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Places {
-    /// The pixels per unit, and the size of the picture in units.
+    /// The number of pixels per scene unit. All other lengths are in scene units.
     pub zoom: f64,
     pub size: Point,
     pub sizes: Sizes,
     pub is_tight: bool,
     /// Whether the nodes are plain circles.
     pub is_plain: bool,
-    /// The most rows of a card, or at the foot of a group.
+    /// The maximum number of rows in a card or a group's footer.
     pub rows: usize,
-    /// The body of each node.
+    /// The bounds and shape of each node.
     pub bodies: Vec<(Rect, Body)>,
-    /// The area of each group, with its title and foot.
+    /// The bounds of each group, including its title and footer.
     pub groups: Vec<Rect>,
     /// The boxes of the sites, each with the index of its site.
     pub sites: Vec<(usize, Rect)>,
     pub clients: Vec<Rect>,
     pub aside: Option<Rect>,
-    /// The segments of the wall between the sides of a partition, and whether it is one straight line.
+    /// The segments of the line that separates the sides of a partition.
     pub wall: Vec<(Point, Point)>,
     pub is_wall_straight: bool,
 }
 
-/// A part of the row or column.
+/// One block in the layout's row or column: the clients, a node group or the side panel.
 pub(super) struct Part {
-    /// The point of each member.
+    /// The position of each member in the unit square.
     points: Vec<Spot>,
-    /// The room for a member, and its body's offset from the middle of that.
+    /// The space reserved for each member.
     pub cell: Spot,
     drop: f64,
-    /// The room before and after the members, on each axis.
+    /// The padding to the left of and above the block's members, in scene units.
     before: Spot,
     after: Spot,
     /// The distance between the first and the last member, on each axis.
     span: Spot,
-    /// The additional span that it would like, and the least and the wanted gap after it.
+    /// The extra length along the layout's main axis that the block takes if there is enough room, in scene units.
     want: f64,
     gap: (f64, f64),
 }
 
 impl Part {
-    /// A part of one piece.
+    /// Creates a block with a single member.
     fn single(cell: Spot, want: f64, gap: (f64, f64)) -> Self {
         Self {
             points: vec![[0.5; 2]],
@@ -228,7 +230,8 @@ impl Part {
 }
 
 impl Needs {
-    /// The needs of a scene in a picture of a size in pixels. With `has_steppers`, each server has buttons below it.
+    /// Collects the layout input for a diagram of `size` pixels. If `has_steppers` is set, each server has buttons
+    /// below it.
     pub(crate) fn of(scene: &Scene, size: Point, zoom: f64, has_steppers: bool) -> Self {
         let need = |crew: &Crew| {
             let members = || crew.group.nodes.iter().filter_map(|node| scene.actors.get(node.index()));
@@ -276,7 +279,7 @@ impl Needs {
         }
     }
 
-    /// The positions, with as much detail as can be read.
+    /// Computes the layout with the most detail that is still legible.
     pub(crate) fn places(&self) -> Places {
         let by_sites = BUILDERS.get().filter(|_| !self.sites.is_empty()).and_then(|late| (late.plots)(self));
         let mut places = by_sites.or_else(|| self.by_groups()).unwrap_or_default();
@@ -302,10 +305,10 @@ impl Needs {
         };
         let rows = self.groups.iter().map(|need| need.rows.max(need.foot)).fold(1, usize::max);
         let detailed = |has_aside| (1..=rows).rev().find_map(|rows| fit(has_aside, Some(rows)));
-        // The bars of stakes are as easy to read for any number of nodes.
+        // Stake bars stay readable for any number of nodes.
         let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
         let is_spare = self.aside.is_some() && !has_bars;
-        // A run that starts from given logs is about those logs, so the nodes lose their detail first.
+        // If the scenario specifies initial logs, they matter most, so the nodes lose their detail first.
         let with_given_logs = || self.has_given_logs().then(|| fit(true, None))?;
         detailed(true)
             .or_else(|| self.squeezed())
@@ -319,7 +322,7 @@ impl Needs {
         matches!(self.aside, Some((Beside::Logs(GIVEN_SLOTS), _)))
     }
 
-    /// Whether a ring of plain circles may be flattened to leave room for given logs.
+    /// Returns whether a ring of plain circles may be flattened to leave room for the initial logs.
     fn is_flat(&self, detail: Detail) -> bool {
         detail.has_aside && detail.rows.is_none() && self.has_given_logs()
     }
@@ -330,15 +333,16 @@ impl Needs {
             && self.clients.len() <= 2
     }
 
-    /// A small ring with its logs in a low picture: three nodes stand above their logs, and more beside them.
+    /// Fits a small ring and its logs into a short diagram. Three nodes go above their logs, and more nodes go
+    /// beside them.
     fn squeezed(&self) -> Option<Places> {
         let detail = Detail { has_aside: true, is_squeezed: true, rows: Some(1) };
         (self.is_small_ring() && matches!(self.aside, Some((Beside::Logs(..=5), _))))
             .then(|| self.fit_along(usize::from(self.nodes.len() == 3), SQUEEZED.0, detail))?
     }
 
-    /// The positions at the greatest of some zooms at which they fit: in a row, or in an upright picture in a column. The
-    /// other way is taken if it allows a much greater zoom.
+    /// Lays out the scene at the largest zoom in `zooms` that fits. Uses a row, or a column in a portrait diagram,
+    /// unless the other direction allows a much larger zoom.
     fn fit(&self, zooms: RangeInclusive<f64>, detail: Detail) -> Option<Places> {
         let main = usize::from(self.size.0 < NARROW && self.size.1 > 0.7 * self.size.0);
         let down_to = |main: usize, least: f64| {
@@ -350,7 +354,8 @@ impl Needs {
         down_to(1 - main, least).or(usual)
     }
 
-    /// Places with their sizes at a zoom, and no positions yet. Cards have so many `rows`; `None`: plain circles.
+    /// Returns a layout with the element sizes for `zoom` but no positions yet. `card_rows_max` is `None` if nodes
+    /// are drawn as plain circles.
     pub(super) fn blank(&self, zoom: f64, rows: Option<usize>) -> Places {
         let (zoom, scale) = (zoom.max(1.0), zoom.min(1.0));
         let size = (self.size.0 / zoom, self.size.1 / zoom);
@@ -371,7 +376,7 @@ impl Needs {
         Places { zoom, size, sizes, is_tight, is_plain, rows, bodies, ..Places::default() }
     }
 
-    /// The number of clients that have room.
+    /// Returns the number of clients that fit.
     pub(super) fn clients_shown(&self, places: &Places) -> usize {
         let most = if places.is_tight { 3 } else { 4 };
         if places.sizes.scale < WITH_CLIENTS { 0 } else { self.clients.len().min(most) }
@@ -431,7 +436,7 @@ impl Needs {
         }
         places.aside = aside.and(areas.last().copied());
         if let Some(logs) = places.aside.as_mut().filter(|_| is_squeezed && main == 0) {
-            // The clients stand above the logs.
+            // Place the clients above the logs.
             if logs.h + sizes.client.1 > room {
                 return None;
             }
@@ -443,7 +448,8 @@ impl Needs {
         Some(places)
     }
 
-    /// Gives the bodies of a group their sizes. Returns the room for a member, and its body's offset from the middle of that.
+    /// Sets the sizes of a group's nodes. Returns the cell size for one member, and the node's vertical offset from
+    /// the centre of its cell.
     pub(super) fn cell(
         &self,
         need: &Need,
@@ -505,7 +511,7 @@ impl Needs {
         ([cell[0] + beside, cell[1] + above + below], (above - below) / 2.0)
     }
 
-    /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
+    /// Sizes a group's nodes and returns its layout block, or `None` if it needs more than `room` across the main axis.
     fn group(
         &self,
         need: &Need,
@@ -517,13 +523,13 @@ impl Needs {
         let (sizes, cross, count) = (places.sizes, 1 - main, need.nodes.len());
         let scale = sizes.scale;
         let mut pattern = need.pattern.clone();
-        // Above another group and their logs, a ring of three would leave no room for these.
+        // A ring of three nodes would leave no room for another group and the logs below it.
         let is_crowded =
             count == 3 && self.groups.len() == 2 && matches!(self.aside, Some((Beside::Logs(_), _)));
         if pattern == Pattern::Ring && (need.is_boxed || is_crowded) && main == 1 || count < 3 {
             pattern = Pattern::Line;
         }
-        // In a figure, a few proposers or acceptors stand in one line, and have room for long values.
+        // In a figure, a few proposers or acceptors form a single line, with room for long values.
         let is_short = self.is_figure && count <= 3 && matches!(self.aside, Some((Beside::Chosen, _)));
         let is_roomy =
             places.is_tight && pattern == Pattern::Line && if main == 1 { count <= 2 } else { is_short };
@@ -542,7 +548,7 @@ impl Needs {
             (true, false) if is_squeezed && main == 0 => SQUEEZED.1,
             (true, false) => count as f64 * 80.0,
             (true, true) => count as f64 * 42.0,
-            // A caption may stand between two servers.
+            // Leave room for a label between two servers.
             (false, false) if need.body == Body::Server && count <= 3 => {
                 pattern::spread(&points, axis, cell[axis] + 96.0)
             }
@@ -563,7 +569,7 @@ impl Needs {
         let want = (roomy - span[main]).max(0.0);
         let mut part = Part { points, cell, drop, before, after, span, want, gap };
         if foot > 0.0 {
-            // The foot needs a width of its own.
+            // The footer has its own minimum width.
             let lacking = ([330.0 * scale, room][main] - part.extent(0)).max(0.0) / 2.0;
             (part.before[0], part.after[0]) = (inset + lacking, inset + lacking);
         }
@@ -571,7 +577,7 @@ impl Needs {
     }
 }
 
-/// The part for the picture beside the nodes.
+/// Returns the layout block for the side panel.
 pub(super) fn beside(
     kind: Beside,
     rows: usize,
@@ -602,8 +608,8 @@ pub(super) fn beside(
     Part::single(cell, want, (0.0, 0.0))
 }
 
-/// Gives the parts and the gaps between them equal shares of what they want, and returns the area of each part; `None`
-/// if there is too little room.
+/// Gives every block and gap the same fraction of its preferred extra space. Returns the bounds of each block, or
+/// `None` if they do not fit.
 fn spread(parts: &mut [Part], main: usize, size: Spot, scale: f64) -> Option<Vec<Rect>> {
     parts.iter_mut().for_each(|part| part.gap.0 *= scale);
     parts.last_mut()?.gap = (0.0, 0.0);
@@ -626,12 +632,11 @@ fn spread(parts: &mut [Part], main: usize, size: Spot, scale: f64) -> Option<Vec
 }
 
 impl Places {
-    /// The whole picture.
+    /// Returns the bounds of the whole diagram.
     pub(crate) fn whole(&self) -> Rect {
         Rect::between((0.0, 0.0), self.size)
     }
 
-    /// The body of a node.
     pub(crate) fn body(&self, node: NodeId) -> Rect {
         self.bodies.get(node.index()).map(|(body, _)| *body).unwrap_or_default()
     }

@@ -1,5 +1,5 @@
-//! The positions in a scene with sites. Each site is one box, which holds its nodes of all groups and its clients.
-//! Several grids are tried, and the one that allows the greatest zoom is taken.
+//! Lays out a scene that has sites. Each site is a box that contains its clients and its nodes from all groups. The
+//! layout tries several grids and picks the one that allows the largest zoom.
 
 use super::DETAILED_MAX;
 use super::geometry::{Point, Rect};
@@ -7,22 +7,25 @@ use super::pattern::Spot;
 use super::places::{Beside, NARROW, Needs, Places, READABLE, STEP, beside};
 use crate::model::{NodeId, NodeSet};
 
-/// The least scale at which sites share the picture with logs.
+/// The minimum scale at which the log table is shown alongside the sites.
 const ROOMY: f64 = 0.72;
-/// The room at each edge.
+/// The margin at each edge of the diagram.
 const MARGIN: f64 = 5.0;
-/// The gain in zoom for which a later grid is preferred to an earlier one.
+/// How many times larger another arrangement of the site boxes must make the diagram before it replaces the best
+/// arrangement so far.
 const GAIN: f64 = 1.22;
-/// The least width of the room for a server and its words, in font sizes.
+/// The minimum width reserved for a server and its labels, in ems.
 pub(crate) const SEAT: f64 = 6.2;
 
-/// A way to arrange the boxes.
+/// A candidate arrangement of the site boxes.
 #[derive(Clone, Copy)]
 struct Grid {
-    /// The most boxes in a row, and the most members in a row of a box; `None`: each group has a row.
+    /// The maximum number of site boxes in a row. `members_per_row` limits the rows inside a box, where `None`
+    /// gives each node group its own row.
     abreast: usize,
     columns: Option<usize>,
-    /// The axis along which the other clients, the boxes and the logs stand.
+    /// The axis (0 for x, 1 for y) along which the clients without a site, the site boxes and the log table are
+    /// arranged.
     main: usize,
 }
 
@@ -32,10 +35,11 @@ enum Member {
     Client(usize),
 }
 
-/// A member, the room that it needs, and its offset from the middle of that.
+/// A node or client in a site's box, the size of the grid cell reserved for it, and its vertical offset from the
+/// cell's centre.
 type Seat = (Member, Spot, f64);
 
-/// The members that stand at one site.
+/// The layout of one site's nodes and clients.
 struct Plot {
     /// The index of the site; `None` for the nodes that have none.
     site: Option<usize>,
@@ -44,13 +48,13 @@ struct Plot {
     size: Spot,
 }
 
-/// The positions, with as much detail as can be read.
+/// Computes the layout with the most detail that is still legible.
 pub(super) fn place(needs: &Needs) -> Option<Places> {
     let rows = needs.groups.iter().map(|need| need.rows.max(need.foot)).fold(1, usize::max);
     let rows = if needs.nodes.len() > DETAILED_MAX { 0 } else { rows };
     let detailed =
         |needs, has_aside, least| (1..=rows).rev().find_map(|rows| best(needs, has_aside, Some(rows), least));
-    // Chips can stand in for logs, but for nothing else.
+    // Chips can replace the log table, but not the other side panels.
     let has_logs = matches!(needs.aside, Some((Beside::Logs(_), _)));
     let unlinked = Needs { has_trunks: needs.has_cuts, ..needs.clone() };
     let has_bars = matches!(needs.aside, Some((Beside::Stakes, _)));
@@ -65,7 +69,7 @@ pub(super) fn place(needs: &Needs) -> Option<Places> {
     .or_else(|| best(needs, false, None, 0.01))
 }
 
-/// The best grid for a level of detail; `None` if all need a zoom below the `least`.
+/// Returns the best grid layout for a level of detail, or `None` if every grid needs a zoom below `minimum`.
 fn best(needs: &Needs, has_aside: bool, rows: Option<usize>, mut least: f64) -> Option<Places> {
     let count = needs.sites.len() + usize::from(!homeless(needs).is_empty());
     let largest =
@@ -102,12 +106,11 @@ fn best(needs: &Needs, has_aside: bool, rows: Option<usize>, mut least: f64) -> 
     found
 }
 
-/// The nodes without a site.
 fn homeless(needs: &Needs) -> NodeSet {
     needs.sites.iter().fold(NodeSet::full(needs.nodes.len()), |rest, (nodes, _)| rest.minus(*nodes))
 }
 
-/// The size of some things that stand along an axis.
+/// Returns the combined size of items stacked along an axis with `gap` between them.
 fn stacked(sizes: &mut dyn Iterator<Item = Spot>, axis: usize, gap: f64) -> Spot {
     let joined = sizes.reduce(|mut all, size| {
         (all[axis], all[1 - axis]) = (all[axis] + gap + size[axis], all[1 - axis].max(size[1 - axis]));
@@ -120,7 +123,7 @@ fn row_size(seats: &[Seat]) -> Spot {
     stacked(&mut seats.iter().map(|(_, cell, _)| *cell), 0, 0.0)
 }
 
-/// The plots with their least sizes. The bodies get their sizes too.
+/// Builds the site boxes at their minimum sizes, and sets the sizes of the nodes.
 fn plots(needs: &Needs, places: &mut Places, columns: Option<usize>, has_chips: bool) -> Vec<Plot> {
     let (sizes, mut seats) = (places.sizes, Vec::new());
     for need in &needs.groups {
@@ -152,7 +155,7 @@ fn plots(needs: &Needs, places: &mut Places, columns: Option<usize>, has_chips: 
             };
             rows.extend(is_first.then(Vec::new));
             match (columns.or(group(seat)), &mut rows[..]) {
-                // A client stands before the servers.
+                // Place clients before the servers.
                 (None, [first, ..]) => first.insert(0, *seat),
                 (Some(_), [.., last]) => last.push(*seat),
                 (_, []) => {}
@@ -167,7 +170,7 @@ fn plots(needs: &Needs, places: &mut Places, columns: Option<usize>, has_chips: 
     sites.chain(Some(plot(None, homeless(needs), 0.0)).filter(|plot| !plot.nodes.is_empty())).collect()
 }
 
-/// Fills blank places; `None` if the grid does not fit.
+/// Fills in the positions of an empty layout, or returns `None` if the grid does not fit.
 fn arrange(needs: &Needs, mut places: Places, has_aside: bool, grid: Grid) -> Option<Places> {
     let (sizes, Grid { abreast, columns, main }) = (places.sizes, grid);
     // A figure has a legend for its chips at the lower edge.
@@ -177,7 +180,7 @@ fn arrange(needs: &Needs, mut places: Places, has_aside: bool, grid: Grid) -> Op
     places.clients = vec![Rect::at((0.0, 0.0), sizes.client); needs.clients_shown(&places)];
     let mut plots = plots(needs, &mut places, columns, aside.is_none());
     if abreast == 1 || abreast >= plots.len() {
-        // The boxes of one side are neighbours, so that one wall is enough.
+        // Keep each side's boxes adjacent, so that one partition line is enough.
         let is_first = |plot: &Plot| needs.sides.first().is_some_and(|side| !side.and(plot.nodes).is_empty());
         if let Some(apart) = plots.iter().position(|plot| is_first(plot) != is_first(&plots[0])) {
             let side = is_first(&plots[0]);
@@ -197,7 +200,7 @@ fn arrange(needs: &Needs, mut places: Places, has_aside: bool, grid: Grid) -> Op
     let mut room = whole;
     room[main] -= before[main] + after;
     let feet = feet(needs, &mut places, room[0])?;
-    // Captions stand below the boxes.
+    // Leave room for labels below the boxes.
     let below = if needs.is_figure && !places.is_plain { 2.4 * sizes.font } else { 0.0 };
     room[1] -= feet + below;
     let (mut size, gap) = stretch(needs, &mut plots, abreast, room, sizes.scale)?;
@@ -232,7 +235,8 @@ fn arrange(needs: &Needs, mut places: Places, has_aside: bool, grid: Grid) -> Op
     Some(places)
 }
 
-/// Puts the feet of replicated groups side by side from the origin, and returns their height. Other groups get no area.
+/// Places the footers of replicated groups side by side, starting at the origin, and returns their height. Other
+/// groups get an empty area.
 fn feet(needs: &Needs, places: &mut Places, room: f64) -> Option<f64> {
     let (sizes, mut left, mut highest) = (places.sizes, 0.0, 0.0);
     let wide = room / needs.groups.iter().filter(|need| need.foot > 0).count() as f64;
@@ -253,7 +257,8 @@ fn feet(needs: &Needs, places: &mut Places, room: f64) -> Option<f64> {
     Some(highest)
 }
 
-/// Shares spare room among the boxes and the gaps. Returns the size of all, and the gaps; `None` if they do not fit.
+/// Distributes spare room among the boxes and gaps. Returns the total size and the gap sizes, or `None` if the
+/// boxes do not fit.
 fn stretch(
     needs: &Needs,
     plots: &mut [Plot],
@@ -265,7 +270,7 @@ fn stretch(
         let row = |row: &[Plot]| stacked(&mut row.iter().map(|plot| plot.size), 0, gap[0]);
         stacked(&mut plots.chunks(abreast).map(row), 1, gap[1])
     };
-    // The room between two boxes is for a wall, or for their link and its latency.
+    // The gap between two boxes holds a partition line, or their link and its latency.
     let least = if needs.has_trunks { [64.0, 32.0] } else { [22.0, 22.0] }.map(|length| length * scale);
     let size = measure(plots, least);
     let counts = [abreast.min(plots.len()), plots.len().div_ceil(abreast)];
@@ -278,7 +283,7 @@ fn stretch(
     Some((measure(plots, gap), gap))
 }
 
-/// Puts a plot at a corner, and its members into it.
+/// Positions a site box and its members, given the box's top-left corner.
 fn settle(plot: &Plot, (left, top): Point, high: f64, places: &mut Places) {
     let mut y = top + places.sizes.title;
     for row in &plot.rows {

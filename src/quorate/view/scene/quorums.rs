@@ -1,5 +1,5 @@
-//! The quorums in a scene: the one that is being gathered or was gathered last, the earlier one that it must meet, and
-//! the nodes in both.
+//! Selects the quorums to show in a scene: the current or most recent quorum, the earlier quorum that it must
+//! overlap, and the nodes in both.
 
 use super::actors::rival_hue;
 use super::network::{Side, counted, share, votes_of};
@@ -10,42 +10,43 @@ use crate::model::{Index, NodeId, NodeSet, Op, Rule, Span, Value, Violation, Wei
 use crate::sim::{Frame, Gathered, Health, NodeFrame};
 use crate::view::{HUES, hue};
 
-/// The most entries before a quorum's last in which its value is looked for.
+/// The maximum number of log entries to search backwards for the entry to highlight, when one quorum commits
+/// several entries at once.
 const ENTRIES_BACK: usize = 8;
-/// The time for which a complete quorum stays although its node has begun the next.
+/// How long a completed quorum stays visible after its node has started collecting the next quorum.
 const LINGER: Span = Span::ms(30);
 
-/// The quorums on show.
+/// The quorums shown in the diagram, with their overlap and annotations.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Quorums {
     pub shown: Vec<Quorum>,
-    /// The nodes that are in two quorums that must meet.
+    /// The nodes shared by two quorums that must overlap.
     pub both: NodeSet,
-    /// Whether these nodes have voted for two leaders of one epoch.
+    /// Whether the nodes in the overlap voted for two leaders in the same epoch.
     pub is_double: bool,
-    /// Two complete quorums that should meet, and do not.
+    /// Two complete quorums that should overlap but are disjoint.
     pub gap: Option<(NodeSet, NodeSet)>,
-    /// Whether the reader picks the members of the two.
+    /// Whether the user selects the members of the two quorums.
     pub are_picked: bool,
-    /// Whether the present event has completed one.
+    /// Whether the current event completed a quorum.
     pub is_fresh: bool,
-    /// Remarks, such as on a phase without a quorum, each with the node that it is about if there is one.
+    /// Warnings, such as that a phase has no quorum, each with the node that it refers to, if any.
     pub notes: Vec<(String, Option<NodeId>)>,
-    /// A caption that explains the quorums, and is no failure.
+    /// An informational caption that explains the quorums and does not indicate a failure.
     pub remark: Option<String>,
 }
 
-/// The nodes that have said yes.
+/// A labelled set of nodes that have voted yes, as shown in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Quorum {
     pub members: NodeSet,
     pub hue: u8,
-    /// What they did: `voted for S3`.
+    /// A label for what the quorum's members did, such as `voted for S3`.
     pub title: String,
-    /// Their votes, and the epoch.
+    /// Secondary text with the vote count and the epoch.
     pub detail: String,
     pub is_complete: bool,
-    /// The index of the entry that they stored.
+    /// The index of the log entry that the members stored.
     pub slot: Option<u32>,
 }
 
@@ -58,9 +59,9 @@ struct Votes {
     members: NodeSet,
     value: Option<Value>,
     slot: Option<Index>,
-    /// The event that completed it.
+    /// The event that completed the quorum, or `None` if it is still incomplete.
     event: Option<u32>,
-    /// The votes of its members and of all nodes at that event.
+    /// The members' votes and the total votes when the quorum was completed.
     share: Option<(Weight, Weight)>,
 }
 
@@ -80,7 +81,7 @@ impl From<&Gathered> for Votes {
     }
 }
 
-/// The quorums at a moment, at which the sites of the `lost` nodes are down.
+/// Selects the quorums to show for a frame. `lost` contains the nodes whose entire site is down.
 pub(super) fn of(
     words: &Wording,
     frame: &Frame,
@@ -125,7 +126,7 @@ pub(super) fn of(
         open.sort_by_cached_key(|votes| {
             u64::from(u32::MAX - votes.epoch) << 8 | (200 - votes.members.len()) as u64
         });
-        // A quorum that a wall runs through belongs to the time before the partition.
+        // A quorum that spans a partition must have formed before that partition.
         let is_whole = |members: NodeSet| {
             sides.iter().all(|side| [NodeSet::EMPTY, members].contains(&side.nodes.and(members)))
         };
@@ -148,7 +149,8 @@ pub(super) fn of(
         };
         let mut before = done.iter().rev().filter(is_earlier);
         let earlier = before.clone().find(|quorum| is_double(quorum)).or_else(|| before.next());
-        // An earlier quorum is the point only while the next is made, and only if it hands something on or has failed.
+        // An earlier quorum is only relevant while the next one forms, and only if it is from a different phase or
+        // reveals a failure.
         let is_point = |earlier: &&&Gathered| {
             let is_apart = now.event.is_some() && earlier.members.and(now.members).is_empty();
             stays.is_none_or(|last| frame.at < last.at + LINGER)
@@ -160,7 +162,7 @@ pub(super) fn of(
         if let Some(earlier) = earlier {
             // A script may count a vote that was never given.
             out.is_double |= is_double(earlier) && words.spec.id != crate::script::ID;
-            // A liar is in both if either has one of its instances.
+            // A Byzantine node is in the overlap if each quorum contains one of its instances.
             let shared = rule.identities(earlier.members).and(rule.identities(now.members));
             let members = earlier.members.or(now.members).iter();
             let both: NodeSet = members.filter(|node| shared.contains(rule.identity(*node))).collect();
@@ -183,7 +185,7 @@ pub(super) fn of(
 fn stays_visible(words: &Wording, frame: &Frame, last: &Gathered, open: &[Votes]) -> bool {
     let has_just_begun =
         |votes: &Votes| votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER;
-    // Its node may have begun the next one, for which nobody has said yes yet, or have crashed with it.
+    // The collecting node may have started a new quorum that has no votes yet, or crashed while collecting it.
     let by = &frame.nodes[last.by.index()];
     let has_more = by.health == Health::Crashed && last.slots.is_some_and(|(_, slot)| slot.0 < by.last);
     let has_let_go = is_client(words, last.by) && words.run.inspect(last.by).lease.is_none();
@@ -191,13 +193,13 @@ fn stays_visible(words: &Wording, frame: &Frame, last: &Gathered, open: &[Votes]
     last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
 }
 
-/// The last primary component, in a protocol that counts against that: the one of the latest epoch. If a node leads
-/// another one that shares no member with it, both are shown.
+/// Returns the primary component of the latest epoch, for protocols that count votes against the last primary
+/// component. If a node leads a disjoint component, both are shown.
 fn components(words: &Wording, frame: &Frame) -> Option<Quorums> {
     let latest = frame.nodes.iter().max_by_key(|node| node.epoch).filter(|_| words.spec.phases.is_empty())?;
     let component = |node: &NodeFrame| words.run.inspect(node.id).component;
     let members = Some(component(latest)).filter(|members| !members.is_empty())?;
-    // A leader that has merely missed its replacement is no rival.
+    // A leader that has simply not learned of its replacement is not a rival.
     let is_split = words.run.violations().first().is_some_and(|broken| broken.event <= frame.event);
     let is_rival = |node: &&NodeFrame| {
         is_split && node.leads && node.health == Health::Up && component(node).and(members).is_empty()
@@ -218,7 +220,7 @@ fn components(words: &Wording, frame: &Frame) -> Option<Quorums> {
     Some(out)
 }
 
-/// The rule by which a node counts, in a protocol that needs a weighted majority of the last primary component.
+/// Returns a node's quorum rule in a protocol that needs a weighted majority of the last primary component.
 pub(super) fn component_rule(words: &Wording, frame: &Frame, node: NodeId) -> Option<Rule> {
     let members = words.run.inspect(node).component;
     let weight = |node: &NodeFrame| if members.contains(node.id) { node.weight } else { 0 };
@@ -227,7 +229,8 @@ pub(super) fn component_rule(words: &Wording, frame: &Frame, node: NodeId) -> Op
     (total > 0).then(|| Rule::new(&weights, &[total / 2 + 1]))
 }
 
-/// A [`component_rule`] as it applies to the nodes `present`, who need only half of the votes if they win a tie.
+/// Adjusts a [`primary_component_rule`] so that the nodes in `present` need only half of the votes if they include
+/// a tie-breaker.
 pub(super) fn with_tie(words: &Wording, rule: Rule, present: NodeSet) -> Rule {
     let wins = rule.voters().iter().take(words.layout.tie_breakers).any(|node| present.contains(node));
     if wins { Rule::new(rule.weights(), &[rule.total().0.div_ceil(2)]) } else { rule }
@@ -238,7 +241,7 @@ fn is_client(words: &Wording, node: NodeId) -> bool {
 }
 
 impl Quorums {
-    /// Adds a quorum. If an earlier one has the same colour, that one gets another.
+    /// Adds a quorum, and recolours the previous quorum if both have the same colour.
     pub(super) fn add(&mut self, quorum: Quorum) {
         let is_near =
             |other: &Quorum| other.hue == quorum.hue && other.slot.is_none_or(|_| quorum.slot.is_none());
@@ -249,8 +252,8 @@ impl Quorums {
     }
 }
 
-/// The witness of a violation that names two quorums: that with the index `chosen`, or else the last one until a quorum
-/// follows it.
+/// Returns the witness of a violation that involves two quorums. Uses the violation with the index `chosen` if
+/// possible, and otherwise the latest violation, provided that no quorum has formed since.
 fn accused<'a>(
     words: &Wording<'a>,
     frame: &Frame,
@@ -293,7 +296,7 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     let Votes { by, phase, epoch, members, value, slot, event, share: then } = *votes;
     let (lang, rule) = (words.lang, rule_of(words, &frame.nodes[by.index()]));
     let did = words.layout.quorums.iter().find(|(own, _)| *own == phase).map(|(_, did)| *did);
-    // Of several entries, that with the value is pointed out.
+    // If the quorum covers several entries, highlight the entry that has its value.
     let seen = words.run.inspect(by);
     let did = if event.is_none() && seen.is_polling { Some(text!("would vote for {by}")) } else { did };
     let has_value = |index: &Index| seen.held(*index).is_some_and(|entry| entry.command.op.value() == value);
@@ -317,7 +320,7 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     );
     let is_complete = event.is_some() || rule.is_quorum(phase, members);
     let last = match is_complete {
-        // Cards have their ballots and tags on them.
+        // Cards already show their own ballots and tags.
         true => words.epoch(epoch).filter(|_| body == Some(Body::Server)),
         false => Some(match rule.count(phase, members) {
             (has, needed) if rule.other(phase).is_some() => {
@@ -332,7 +335,7 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
         .copies
         .filter(|_| rule.other(phase).is_none())
         .map_or(total, |copies| copies.max(weight));
-    // Copies are called votes only where they differ in weight.
+    // Count stored copies as votes only if the nodes are weighted.
     let are_copies = slot.is_some() && rule.weights().iter().all(|weight| *weight <= 1);
     let count = match are_copies {
         true => said!(lang, "{weight} of {total} nodes", weight, total),
@@ -348,7 +351,7 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     Quorum { members, hue, title, detail, is_complete, slot: slot.map(|slot| slot.0) }
 }
 
-/// A quorum that a violation names, and that was not gathered lately.
+/// Labels a quorum that a violation refers to but that is not among the recently formed quorums.
 fn possible(words: &Wording, members: NodeSet) -> Quorum {
     let (title, detail) = (said!(words.lang, "a quorum"), share(words, words.run.rule(), 0, members));
     Quorum { members, hue: 1, title, detail, is_complete: true, slot: None }

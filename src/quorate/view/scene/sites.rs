@@ -5,11 +5,11 @@ use super::wording::Wording;
 use crate::model::{NodeSet, Site};
 use crate::sim::{Frame, Health};
 
-/// A site at a moment.
+/// A site and its current status.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Ground {
     pub site: Site,
-    /// Whether it has nodes, and all of them are down.
+    /// Whether the site has nodes and all of them are down.
     pub is_down: bool,
 }
 
@@ -18,20 +18,21 @@ pub(crate) struct Ground {
 pub(crate) struct Trunk {
     /// The indices of the sites.
     pub ends: [usize; 2],
-    /// The latency in words.
+    /// The formatted latency.
     pub latency: Option<String>,
     /// Whether no message gets through, in either direction.
     pub is_cut: bool,
-    /// Whether the wall of a partition shows that too.
+    /// Whether a partition line already separates the two sites.
     pub is_walled: bool,
 }
 
 pub(super) type Sites = (Vec<Ground>, Vec<Trunk>);
 
-/// The most sites between which every link is drawn; of more, only those that are cut.
+/// The maximum number of sites for which all links are drawn. With more sites, only cut links are drawn.
 const LINKED_MAX: usize = 5;
 
-/// All sites, and the links between those that have nodes. The cut `links` of nodes that these show are removed.
+/// Returns all sites and the links between non-empty sites. Removes node links from `links` if a cut site link
+/// already represents them.
 pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], links: &mut Vec<Link>) -> Sites {
     let topology = words.run.plan().rule.topology();
     let (mut grounds, mut trunks) = (Vec::new(), Vec::new());
@@ -52,7 +53,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], links: &mut Vec
                 true => format!("{} ms", range.most.as_ms()),
                 false => format!("{}–{} ms", range.least.as_ms(), range.most.as_ms()),
             });
-            // Sites with several kinds of nodes need the room, so they have only the links that say something.
+            // Sites with several kinds of nodes need more room, so only draw links that carry information.
             let is_wanted = latency.is_some() || words.layout.groups.len() == 1;
             let is_walled = !sides.is_empty()
                 && sides.iter().all(|side| {

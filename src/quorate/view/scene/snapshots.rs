@@ -1,4 +1,4 @@
-//! Both values of a read-only transaction, at the client that has asked for it.
+//! Shows both values read by a read-only transaction at the client that requested it.
 
 use super::Scene;
 use super::clients::Client;
@@ -6,7 +6,7 @@ use super::wording::Wording;
 use crate::model::{Arg, ArgKind, Op, Outcome, said};
 use crate::sim::{Detail, Frame};
 
-/// Completes the answers of a scene's clients, and says what a wrong one misses.
+/// Expands each client's reply to include both values, and adds a note if a read missed a write.
 pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     for missed in scene.clients.iter_mut().filter_map(|client| complete(words, frame, client)) {
         let value = words.arg(missed);
@@ -17,8 +17,8 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     }
 }
 
-/// Lets a client that has got the answer to a read show all that its transaction found. Returns the value that it
-/// should have found, if it breaks a property.
+/// Updates a client that has received a read reply to show everything that its transaction read. If the read
+/// violates a property, returns the value that it should have seen.
 fn complete(words: &Wording, frame: &Frame, client: &mut Client) -> Option<Arg> {
     client.is_done?;
     let (operations, trace) = (words.run.history().operations(), words.run.trace());
@@ -36,7 +36,8 @@ fn complete(words: &Wording, frame: &Frame, client: &mut Client) -> Option<Arg> 
         let Detail::Because { rule } = record.detail() else { return None };
         (record.node == node && rule.args[..2] == own).then_some(([rule.args[2], rule.args[3]], record.at()))
     });
-    // The rule does not name the request. If transactions that fit this answer differ, the answer stands alone.
+    // The rule does not identify the request. If the matching transactions read different values, leave the reply
+    // unchanged.
     let (other, ended_at) = ended.next().filter(|first| ended.all(|other| other.0 == first.0))?;
     let mut both = [own, other];
     both.sort_unstable();

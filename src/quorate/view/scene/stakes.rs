@@ -1,4 +1,4 @@
-//! The weight behind each signed vote, and after a fork the votes that convict the liars.
+//! Shows the stake behind each signed vote and, after a fork, the conflicting votes that identify the Byzantine nodes.
 
 use super::quorums::{Quorum, Quorums};
 use super::wording::{Fill, NOTHING, Tag, Wording};
@@ -6,41 +6,44 @@ use crate::model::{Arg, Evidence, NodeId, NodeSet, SignedVote, said};
 use crate::sim::Frame;
 use std::collections::BTreeMap;
 
-/// The most bars; after a fork, the evidence takes the place of the last two.
+/// The maximum number of bars in the panel that shows the stake behind each signed vote. After a fork, the
+/// conflicting votes replace the last two bars.
 pub(crate) const BARS_MAX: usize = 4;
 
-/// The votes for the latest height or sequence number, or for the one with a fork.
+/// The side panel for a Byzantine protocol, which shows the stake behind the votes for the latest block height or
+/// sequence number, or for the height at which the log forked.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Stakes {
-    /// The height or number.
+    /// A heading that names the height or sequence number.
     pub title: String,
     pub bars: Vec<Bar>,
     pub proof: Option<Proof>,
-    /// The votes of the present phase, for a picture that has the bar of the votes beside it.
+    /// The current phase's signers as quorum outlines, which replace the stake bars if the page already shows the
+    /// votes elsewhere.
     pub quorums: Quorums,
 }
 
-/// The signers of one vote.
+/// A bar that shows the stake of the nodes that signed one vote.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Bar {
-    /// What they have signed, and the weight that they have.
+    /// A description of the signed vote.
     pub title: String,
     pub count: String,
     pub hue: u8,
     pub ties: String,
-    /// Each signer with its share of the total weight, and whether it lies. Liars come first.
+    /// Each signer, its fraction of the total weight, and whether it is Byzantine. Byzantine nodes come first.
     pub signers: Vec<(NodeId, f64, bool)>,
-    /// The share that a quorum needs, and the same in words.
+    /// The quorum threshold as a fraction of the total weight, and its label.
     pub needed: (f64, String),
     pub is_quorum: bool,
 }
 
-/// Two votes of one node that exclude each other.
+/// Two conflicting votes signed by the same node.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Proof {
     pub title: String,
     pub votes: [(String, Tag); 2],
-    /// The other nodes that such votes convict.
+    /// A label that lists the other nodes that signed conflicting votes.
     pub others: String,
 }
 
@@ -68,7 +71,8 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Stakes {
     }
 }
 
-/// The last two tallies of the latest phase in which more than half have voted, or else of the round's first phase.
+/// Returns the last two tallies of the current phase as quorums. This is the latest phase in which more than half
+/// of the stake has voted, falling back to the round's first phase.
 fn present(words: &Wording, tallies: &[(SignedVote, NodeSet)], bars: &[Bar]) -> Quorums {
     let (rule, round) = (words.run.rule(), tallies.last().map(|(vote, _)| vote.round));
     let of_round = || tallies.iter().zip(bars).filter(move |((vote, _), _)| Some(vote.round) == round);
@@ -94,7 +98,8 @@ fn present(words: &Wording, tallies: &[(SignedVote, NodeSet)], bars: &[Bar]) -> 
     quorums
 }
 
-/// The last votes that the nodes have signed for the first slot that none has committed, or else for the latest.
+/// Returns the most recent votes and their signers for the first uncommitted slot, or for the latest slot if all
+/// are committed.
 fn latest(words: &Wording, frame: &Frame) -> Vec<(SignedVote, NodeSet)> {
     let mut all: BTreeMap<SignedVote, NodeSet> = BTreeMap::new();
     for node in &frame.nodes {
@@ -117,7 +122,7 @@ fn latest(words: &Wording, frame: &Frame) -> Vec<(SignedVote, NodeSet)> {
     last
 }
 
-/// What a vote is for: `a`, `read` or `nil`.
+/// Returns a tag for the value that a vote supports, such as `a`, `read` or `nil`.
 fn subject(words: &Wording, vote: &SignedVote) -> Tag {
     let text = match vote.command {
         None => said!(words.lang, "nil"),

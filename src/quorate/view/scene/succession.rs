@@ -1,5 +1,5 @@
-//! The two sets of a system whose replicas are promoted from outside: the nodes that hold an acknowledged write, and
-//! those that may be promoted. Where they do not meet, a failover loses the write.
+//! Shows two sets of nodes for systems with externally managed failover: the nodes that store an acknowledged
+//! write, and the nodes that may be promoted. If the sets are disjoint, a failover loses the write.
 
 use super::aside::{Aside, Slot, Table, logs_until};
 use super::quorums::{Quorum, Quorums};
@@ -11,28 +11,27 @@ use crate::sim::{FaultSpec, FaultType, Frame, Health, Kind, NodeFrame, Sieve};
 use crate::verdict::RunSummary;
 use crate::view::HUES;
 
-/// The number of the last acknowledgements that are looked at, and of those that are kept for each node.
+/// The maximum number of recent acknowledgements to scan.
 const READ_MAX: usize = 4_096;
 const WRITES_MAX: usize = 32;
-/// The most lost writes that are named.
+/// The maximum number of lost writes to list by value.
 const NAMED_MAX: usize = 3;
 
-/// An acknowledged write.
+/// An acknowledged write and the nodes that store it.
 struct Write {
     slot: Index,
     command: Command,
-    /// Its epoch; 0 if no node holds it.
+    /// The epoch of the log entry, or 0 if no node stores it.
     epoch: u32,
     holders: NodeSet,
-    /// The node that acknowledged it, and when.
     by: NodeId,
     at: Time,
 }
 
-/// What the logs hold at a moment.
+/// The nodes' logs and the recently acknowledged writes at one point in time.
 struct Ledger<'a> {
     seen: Vec<Inspection<'a>>,
-    /// The end of each node's log.
+    /// The last index of each node's log.
     ends: Vec<Index>,
     /// The nodes that keep a log.
     servers: NodeSet,
@@ -52,25 +51,25 @@ impl<'a> Ledger<'a> {
         Self { seen, ends, servers, primary: leaders.max_by_key(|node| node.epoch), writes }
     }
 
-    /// Whether the primary leads without a write.
+    /// Returns whether the primary lacks a write from its own epoch or an earlier epoch.
     fn is_missed(&self, write: &Write) -> bool {
         self.primary.is_some_and(|node| node.epoch >= write.epoch && !write.holders.contains(node.id))
     }
 
-    /// Whether no log has a write.
+    /// Returns whether a write is missing from every log.
     fn is_gone(&self, write: &Write) -> bool {
         write.holders.is_empty()
             && !self.seen.iter().zip(&self.ends).any(|(node, end)| write.slot <= *end && has(node, write))
     }
 }
 
-/// Puts the two sets in the place of a scene's quorums, and marks its logs and its nodes.
+/// Replaces a scene's quorums with the write's holders and the promotable nodes, and annotates the logs and nodes.
 pub(super) fn add(words: &Wording, frame: &Frame, is_told: bool, scene: &mut Scene) {
     let ledger = Ledger::of(words, frame);
     scene.quorums = sets(words, frame, &ledger);
     let missed = ledger.writes.iter().find(|write| !write.holders.is_empty() && ledger.is_missed(write));
     if let Aside::Logs(table) = &mut scene.aside {
-        // A write that the primary lacks stays in sight while that one's log grows.
+        // Keep a write that the primary lacks in view as the primary's log grows.
         let about = missed.map(|write| write.slot.0).filter(|slot| slot + 2 < table.last);
         if let Some(earlier) = about.and_then(|slot| logs_until(words, frame, ledger.servers, slot + 1)) {
             *table = earlier;
@@ -78,7 +77,7 @@ pub(super) fn add(words: &Wording, frame: &Frame, is_told: bool, scene: &mut Sce
         mark_logs(words, table, &ledger);
     }
     for actor in &mut scene.actors {
-        // Once a write is missing, a story is no longer about what else is at risk.
+        // Once a write is missing, a story focuses on that write, so hide the other writes at risk.
         if is_told && missed.is_some() && ledger.servers.contains(actor.id) {
             actor.lines.iter_mut().for_each(|line| line.tags.retain(|tag| tag.fill != Fill::Dashed));
         }
@@ -86,7 +85,8 @@ pub(super) fn add(words: &Wording, frame: &Frame, is_told: bool, scene: &mut Sce
     }
 }
 
-/// The holders of the write that matters now, and the nodes that may lead next or the one that leads without it.
+/// Returns the two node sets to outline in the diagram. The first stores an acknowledged write, preferably a write
+/// that the primary lacks. The second contains the promotable nodes, or just the primary if it lacks that write.
 fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
     let (lang, &Ledger { servers, primary, ref writes, .. }) = (words.lang, ledger);
     let mut held = writes.iter().filter(|write| !write.holders.is_empty());
@@ -150,14 +150,14 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
             (said!(lang, "lost: {values}", values = lost.join(lang.marks().list)), Some(write.by))
         }),
     );
-    // Until the next write, a loss is the point, and not that an earlier write is safe.
+    // Until the next write, highlight the loss instead of an earlier write that is safe.
     if missed.is_none() && writes.first().is_some_and(|last| ledger.is_gone(last)) {
         quorums = Quorums { notes: quorums.notes, ..Quorums::default() };
     }
     quorums
 }
 
-/// How a primary came to lead without a write, if that is known.
+/// Explains why the primary lacks a write, if the reason is known.
 fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Option<String> {
     if write.by != primary {
         return Some(said!(words.lang, "took over after {node}", node = words.names.of(write.by)));
@@ -167,10 +167,10 @@ fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Opti
     words.run.faults().iter().any(is_power_cut).then(|| said!(words.lang, "after power failure"))
 }
 
-/// Says that a node has no power, or that its agent is paused.
+/// Labels a node that has lost power or whose failover agent is paused.
 fn mark_node(words: &Wording, frame: &Frame, actor: &mut Actor, servers: NodeSet) {
     let lang = words.lang;
-    // What a server did before its crash no longer holds.
+    // A crashed server's card is out of date.
     if actor.health == Health::Crashed && servers.contains(actor.id) {
         actor.lines.iter_mut().for_each(|line| line.tags.clear());
     }
@@ -214,22 +214,24 @@ fn acknowledged(words: &Wording, frame: &Frame, seen: &[Inspection], ends: &[Ind
     writes
 }
 
-/// Whether a log has a write: at its place, or later, as an errant transaction that was taken back in.
+/// Returns whether a log contains a write, either at its original index or later, as an errant transaction that was
+/// reapplied.
 fn has(node: &Inspection, write: &Write) -> bool {
     node.log.is_some_and(|log| {
         log.iter_from(write.slot).take(WRITES_MAX).any(|entry| entry.command == write.command)
     })
 }
 
-/// The end of a node's log. One that has lost power still shows the state that it had before.
+/// Returns the last index of a node's log. After a power failure, this is the last flushed index, because the node
+/// still reports its earlier state.
 fn end(words: &Wording, frame: &Frame, node: &NodeFrame) -> Index {
     let is_cut =
         node.health == Health::Crashed && active_faults(words, frame).any(|kind| kind.cuts_power_of(node.id));
     is_cut.then(|| words.run.card(node.id).flushed).flatten().unwrap_or(Index(node.last))
 }
 
-/// The replicas that run, that a majority of the controllers reach, and that no node bars. Where there is no controller,
-/// an operator reaches them all.
+/// Returns the running replicas that a majority of the controllers can reach and consider eligible. If there are no
+/// controllers, an operator is assumed to reach every replica.
 fn promotable(words: &Wording, frame: &Frame, servers: NodeSet, primary: Option<&NodeFrame>) -> NodeSet {
     let up = || frame.nodes.iter().filter(|node| node.health == Health::Up);
     let controllers = frame.nodes.len() - servers.len();
@@ -256,7 +258,7 @@ fn active_faults<'a>(words: &'a Wording, frame: &'a Frame) -> impl Iterator<Item
     words.run.faults().iter().filter(|fault| fault.lasts_at(frame.at)).map(|fault| &fault.kind)
 }
 
-/// Fills the entries that were acknowledged, and makes those red that will be lost.
+/// Gives acknowledged entries a solid fill, and marks those that will be lost in red.
 fn mark_logs(words: &Wording, table: &mut Table, ledger: &Ledger) {
     let (lang, summary, mut has_doomed) = (words.lang, RunSummary::finished(words.run), false);
     let Ledger { seen, ends, writes, .. } = ledger;

@@ -1,4 +1,5 @@
-//! Counts the nodes of a Quorums figure that are up and can reach each other. Its picture and its sentence both use this.
+//! Determines which nodes in a Quorums figure are up and can reach each other. The figure's diagram and caption
+//! both use the result.
 
 use super::figure::is_rule_unused;
 use super::trial::rules_without;
@@ -7,14 +8,15 @@ use crate::model::{NodeId, NodeSet, Rule, Spec};
 use crate::quorum::apart;
 use crate::sim::{Frame, Health};
 
-/// What is left of the voters of one rule.
+/// The voters of one quorum rule that remain available despite the faults.
 pub(crate) struct Survivors {
     pub rule: Rule,
     /// The voters that are up.
     pub up: NodeSet,
-    /// The best group of them: those that one node can ask for their votes.
+    /// The running voters that the best-connected node can reach, ranked by the phases for which they form a quorum
+    /// and then by weight.
     pub connected: NodeSet,
-    /// Another such group that has no node in common with it, if each has a quorum that must overlap the other's.
+    /// Another group of voters that is disjoint from `connected` but also forms a quorum, which allows a split brain.
     pub rivals: Option<NodeSet>,
 }
 
@@ -30,7 +32,8 @@ pub(crate) fn is_impaired(frame: &Frame, down: NodeSet) -> bool {
 }
 
 impl Survivors {
-    /// The count for each rule; none if the run does not depend on quorums of fixed voters.
+    /// Returns the available voters for each quorum rule, or an empty list if the run does not depend on quorums of
+    /// fixed voters.
     pub(crate) fn of(words: &Wording, frame: &Frame, down: NodeSet) -> Vec<Self> {
         if is_rule_unused(words, frame) || words.layout.is_unanimous || has_fallbacks(words) {
             return Vec::new();

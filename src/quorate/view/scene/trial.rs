@@ -1,5 +1,6 @@
-//! The quorums alone, without a run: two that must meet and share as few nodes as is easily found, among the nodes that
-//! a person has left up. A figure may show one quorum instead, with the nodes that may crash.
+//! The quorums-only view, which is independent of the run. Among the nodes that the user has left running, it shows
+//! two quorums that must overlap, chosen greedily to share few nodes. A figure may instead show one quorum and the
+//! nodes that may crash.
 
 use super::figure::{has_one_threshold, is_rule_unused};
 use super::network::{self, LinkState, share};
@@ -14,25 +15,27 @@ use crate::quorum::apart;
 use crate::sim::{Frame, Health};
 use crate::view::names;
 
-/// What a picture of the quorums is about.
+/// The aspect of the quorums that the view illustrates.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Subject {
-    /// The reader's own choice of crashes and votes.
+    /// The user chooses the crashed nodes and the weights.
     Trial,
     /// In a figure, the overlap of two quorums.
     Overlap,
-    /// In a figure, the nodes that may crash. Where one quorum cannot stand for all, it shows the overlap.
+    /// An embedded figure shows which nodes may crash while a quorum remains. It shows the overlap of two quorums
+    /// instead if no single quorum represents all phases.
     Tolerance,
-    /// In a figure, two groups that begin as quorums, with the nodes that the reader has toggled in each.
+    /// An embedded figure shows two quorums whose members the reader can edit. Each set contains the nodes that the
+    /// reader has added to or removed from one quorum.
     Groups([NodeSet; 2]),
 }
 
-/// Two groups of nodes, each with the phase whose quorum it is meant to be.
+/// Two candidate quorums, each given as the index of a protocol phase and a set of nodes.
 type Pair = [(usize, NodeSet); 2];
 
 impl Scene {
-    /// The nodes with their votes and nothing else, of which some are `down`. A figure begins with the faults of the frame,
-    /// and `down` toggles nodes.
+    /// Builds a scene that shows only the nodes and their votes, with the nodes in `down` crashed. A figure starts
+    /// with the frame's faults instead, and `down` toggles the state of each node.
     pub(crate) fn of_quorums(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject) -> Self {
         BUILDERS.get().map(|late| (late.trial)(words, frame, down, subject)).unwrap_or_default()
     }
@@ -121,7 +124,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet, subject: Subject
     }
 }
 
-/// The rules that decide while some nodes are down, and a caption if they are unusual.
+/// Returns the quorum rules that apply while the nodes in `down` are down, and an explanation if the rules are unusual.
 pub(super) fn rules_without(words: &Wording, frame: &Frame, down: NodeSet) -> (Vec<Rule>, Option<String>) {
     let rules: Vec<Rule> = rules(words, frame).into_iter().map(|rule| of_replicas(words, rule)).collect();
     if rules.is_empty() {
@@ -131,7 +134,7 @@ pub(super) fn rules_without(words: &Wording, frame: &Frame, down: NodeSet) -> (V
     (rules, is_rule_unused(words, frame).then(|| said!(words.lang, "no write has waited for a quorum")))
 }
 
-/// Some nodes, with their votes and whether these are a quorum of a phase.
+/// Labels a group of nodes with its votes and whether it is a quorum for a phase.
 fn counted(words: &Wording, rule: &Rule, (phase, members): (usize, NodeSet)) -> Quorum {
     let (lang, is_complete) = (words.lang, rule.is_quorum(phase, members));
     let (votes, needed) = rule.count(phase, members);
@@ -144,7 +147,7 @@ fn counted(words: &Wording, rule: &Rule, (phase, members): (usize, NodeSet)) -> 
     Quorum { members, hue, title, detail, is_complete, slot: None }
 }
 
-/// Shows the quorums that are left. If all phases have the same outcome, one group stands for them.
+/// Shows the quorums that remain available. If all phases have the same result, one group represents them all.
 fn show_survivors(words: &Wording, left: &Survivors, subject: Subject, out: &mut Quorums) {
     let Survivors { rule, connected, rivals, .. } = left;
     let is_about_pair = subject != Subject::Tolerance || left.is_unsafe(words.spec);
@@ -167,8 +170,8 @@ fn show_survivors(words: &Wording, left: &Survivors, subject: Subject, out: &mut
     }
 }
 
-/// The two quorums that share the least, after the reader has toggled some members of each; `None` if there are faults,
-/// or no two quorums to compare.
+/// Returns the two least overlapping quorums after applying the user's membership toggles. Returns `None` if there
+/// are faults or there is no pair of quorums to compare.
 pub(crate) fn picked_groups(words: &Wording, frame: &Frame, toggled: [NodeSet; 2]) -> Option<(Rule, Pair)> {
     let [rule] = <[Rule; 1]>::try_from(rules_without(words, frame, NodeSet::EMPTY).0).ok()?;
     let mut pair = tightest(words, &rule, rule.voters(), true)?;
@@ -212,7 +215,7 @@ fn mark_byzantine(words: &Wording, rule: &Rule, actors: &mut [Actor], both: Node
     }
 }
 
-/// A rule in which only the replicas of one key count, if other nodes are merely their fallbacks.
+/// Restricts a rule to the replicas of one key if the other nodes are only their fallbacks.
 fn of_replicas(words: &Wording, rule: &Rule) -> Rule {
     let replicas =
         words.layout.groups.first().filter(|_| words.layout.copies.is_some() && rule.other(0).is_none());
@@ -222,7 +225,7 @@ fn of_replicas(words: &Wording, rule: &Rule) -> Rule {
     Rule::new(&weights, &rule.thresholds())
 }
 
-/// What a protocol without fixed quorums counts instead, if anything, and a caption that says so.
+/// For a protocol without fixed quorums, returns the rule that it effectively uses, if any, and an explanation.
 fn without_phases(words: &Wording, frame: &Frame, down: NodeSet) -> (Option<Rule>, String) {
     let (lang, latest) = (words.lang, frame.nodes.iter().max_by_key(|node| node.epoch));
     if let Some(rule) = latest.and_then(|node| component_rule(words, frame, node.id)) {
@@ -284,7 +287,7 @@ fn tolerate(words: &Wording, rule: &Rule, actors: &mut [Actor], out: &mut Quorum
     out.both = NodeSet::EMPTY;
 }
 
-/// Adds the quorums of a rule among the nodes that are up, and says which phases have none.
+/// Adds example quorums of a rule among the running nodes, and a note for each phase that has no quorum.
 fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool, out: &mut Quorums) {
     let lang = words.lang;
     for phase in (0..rule.phases()).filter(|phase| !rule.is_quorum(*phase, up)) {
@@ -331,7 +334,7 @@ fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool, out: &mu
     }
 }
 
-/// Of the quorums among some nodes that must overlap, the two that share the least.
+/// Among the nodes in `up`, finds two quorums that must overlap and that share as few nodes as possible.
 fn tightest(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool) -> Option<Pair> {
     let pair = |(a, b): (usize, usize)| {
         let is_up = |(one, other): &(NodeSet, NodeSet)| one.or(*other).minus(up).is_empty();
@@ -346,14 +349,15 @@ fn tightest(words: &Wording, rule: &Rule, up: NodeSet, is_figure: bool) -> Optio
     };
     let pairs =
         words.spec.must_meet.iter().map(|pair| (pair.a, pair.b)).filter(|(a, b)| *a.max(b) < rule.phases());
-    // Reads and writes that need not meet are still compared, and so are two majorities of a protocol without phases.
+    // Also compare read and write quorums that need not overlap, and two majorities in a protocol without phases.
     let is_implied = words.spec.phases.is_empty() || words.layout.copies.is_some();
     let pairs = pairs.chain(is_implied.then(|| (0, rule.phases() - 1)));
-    // Of equally tight pairs, one of two different phases says more.
+    // If the overlaps are equal, a pair from two different phases is more informative.
     pairs.filter_map(pair).min_by_key(|[(a, one), (b, other)]| (one.and(*other).len(), a == b))
 }
 
-/// A quorum among `nodes` that needs each of its members. Nodes are left out in this order while it stays one.
+/// Returns a minimal quorum within `nodes`. It removes nodes in the given order as long as the rest still form a
+/// quorum.
 fn minimal(
     rule: &Rule,
     phase: usize,

@@ -7,7 +7,8 @@ use crate::model::{NodeId, said};
 use crate::sim::Frame;
 use crate::view::names;
 
-/// Does nothing unless the protocol has one vote per epoch. A crashed server keeps its last epoch and vote.
+/// Shows each server's epoch and vote if the protocol has one vote per epoch. A crashed server keeps its last epoch
+/// and vote.
 pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     if words.layout.vote_rule.is_none() || frame.nodes.len() > DETAILED_MAX {
         return;
@@ -37,7 +38,8 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
         actor.spoken = [actor.spoken.as_str(), &vote.text].join(lang.marks().comma);
         actor.lines = vec![Line { label: String::new(), tags: vec![vote], bar: None, cut: None }];
         actor.epoch = Some(names::epoch(words.spec, epoch, lang));
-        // The epoch takes the place of the duty or weight in the circle. Pips already show a small weight.
+        // The epoch replaces the config label or weight inside the circle, so move that label to the role. Vote
+        // dots already show small weights.
         if let Some(votes) = actor.votes.as_ref().filter(|_| !actor.has_pips || duty(words, node).is_some()) {
             actor.role = Some(actor.role.as_ref().map_or(votes.clone(), |role| format!("{role} · {votes}")));
         }

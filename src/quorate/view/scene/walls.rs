@@ -1,4 +1,4 @@
-//! Moves the sides of a partition apart, and finds the wall between them.
+//! Moves the sides of a partition apart and computes the line that separates them.
 
 use super::geometry::{Point, Rect, along, direction, distance, middle};
 use super::places::{Need, Needs, Places};
@@ -6,17 +6,18 @@ use crate::model::picture::{Body, Places as Pattern};
 use crate::model::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
-/// The share of its distance by which a node moves towards the middle of its side, and the distance by which a side
-/// moves away.
+/// How far each node is moved towards the centre of its side of a network partition in the diagram, as a fraction
+/// of its distance from that centre.
 const CLOSER: f64 = 0.14;
 const AWAY: f64 = 12.0;
-/// The least room for a straight wall, and the room in which it is clear of the nodes.
+/// The minimum gap between the sides for a straight partition line.
 const GAP: f64 = 2.0;
 const CLEAR: f64 = 20.0;
-/// The number of directions in which a straight wall is tried.
+/// The number of angles to try for a straight partition line.
 const DIRECTIONS: u32 = 72;
 
-/// Parts the sides. Within each ring or line, the nodes of a side come to stand next to each other, unless they have sites.
+/// Separates the sides of a partition. Unless there are sites, each ring or line is reordered so that the nodes of
+/// a side are adjacent.
 pub(super) fn part(places: &mut Places, needs: &Needs) {
     let (sides, clients, has_sites) = (&needs.sides[..], &needs.clients[..], !places.sites.is_empty());
     if sides.is_empty() {
@@ -38,7 +39,7 @@ pub(super) fn part(places: &mut Places, needs: &Needs) {
         let free: Vec<NodeSet> = needs.groups.iter().filter(is_free).map(|need| need.nodes).collect();
         reseat(places, [*one, *other], &free);
     }
-    // If it can, the wall passes between the boxes of sites.
+    // If possible, route the line between the site boxes.
     let mut boxed = places.clone();
     for (site, area) in &places.sites {
         let (nodes, _) = needs.sites[*site];
@@ -58,7 +59,7 @@ pub(super) fn part(places: &mut Places, needs: &Needs) {
     let seated = places.clients.iter().zip(clients).filter(|(_, side)| !side.is_empty());
     let area = places.sites.iter().fold(hull.grown(44.0), |area, (_, site)| area.with(site.grown(8.0)));
     let mut area = seated.fold(area, |area, (client, _)| area.with(*client));
-    // The wall ends before the logs, which are on the right or below.
+    // End the line before the logs, which are on the right or below.
     if let Some(aside) = places.aside {
         let end = if aside.x > hull.right() {
             (area.right().min(aside.left() - 8.0), area.bottom())
@@ -84,8 +85,8 @@ pub(super) fn part(places: &mut Places, needs: &Needs) {
     };
 }
 
-/// Moves each client to the nearest free place on its own side. Without a straight `wall`, a place belongs to the side of
-/// the nearest node.
+/// Moves each client to the nearest free position on its own side. Without a straight `divider`, a position belongs
+/// to the side of the nearest node.
 fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
     const STEPS: u32 = 24;
     for (client, side) in sides.iter().enumerate().take(places.clients.len()) {
@@ -102,7 +103,7 @@ fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
             let others = places.clients.iter().enumerate().filter(|(other, _)| *other != client);
             let bodies = || places.bodies.iter().map(|(body, _)| body);
             let mut solid = bodies().chain(&places.aside).chain(others.map(|(_, other)| other));
-            // A node below it may have a crown.
+            // Leave room for the crown of a node below the client.
             let needed = Rect { y: seat.y + font / 2.0, h: seat.h + font, ..*seat };
             if !is_own(seat.centre())
                 || solid.any(|area| area.meets(if *seat == usual { seat } else { &needed }))
@@ -137,7 +138,8 @@ fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
     }
 }
 
-/// Unless a straight wall parts two sides, exchanges places within groups and moves the sides apart, if then one does.
+/// If no straight line separates the two sides, tries to make room for one by swapping nodes within groups and
+/// moving the sides apart.
 fn reseat(places: &mut Places, sides: [NodeSet; 2], groups: &[NodeSet]) {
     let gap = |places: &Places| straight(places, sides[0], sides[1]).0;
     if gap(places) > GAP {
@@ -182,7 +184,7 @@ fn reseat(places: &mut Places, sides: [NodeSet; 2], groups: &[NodeSet]) {
     places.bodies = best.1;
 }
 
-/// Whether no two bodies touch.
+/// Returns whether there is a gap between every pair of nodes.
 fn are_apart(bodies: &[(Rect, Body)]) -> bool {
     let is_free = |(place, (body, _)): (usize, &(Rect, _))| {
         bodies[..place].iter().all(|(other, _)| other.grown(4.0).overlap(body) == 0.0)
@@ -190,7 +192,8 @@ fn are_apart(bodies: &[(Rect, Body)]) -> bool {
     bodies.iter().enumerate().all(is_free)
 }
 
-/// Draws each side together and away from the others, unless nodes would then overlap.
+/// Draws the nodes on each side of a partition closer together and moves the sides apart, unless that would make
+/// nodes overlap.
 fn huddle(places: &mut Places, sides: &[NodeSet]) {
     let centre = middle(places.bodies.iter().map(|(body, _)| body.centre()));
     let mut moved = places.bodies.clone();
@@ -209,7 +212,7 @@ fn huddle(places: &mut Places, sides: &[NodeSet]) {
     }
 }
 
-/// A part of a straight line: a point, a direction, and the distances from the point between which it runs.
+/// A line segment, defined by a point, a direction and a range of signed distances from that point.
 #[derive(Clone, Copy)]
 struct Line {
     through: Point,
@@ -223,12 +226,11 @@ impl Line {
         Self { through, towards: (-y, x), range: (-1e6, 1e6) }
     }
 
-    /// The distance of a point from the line, with a sign for its side.
     fn offset(self, (x, y): Point) -> f64 {
         (x - self.through.0) * self.towards.1 - (y - self.through.1) * self.towards.0
     }
 
-    /// The part that lies behind a point, seen in a direction.
+    /// Clips the segment to the half-plane that has `point` on its boundary and the given outward normal.
     fn behind(mut self, point: Point, (x, y): Point) -> Option<Self> {
         let room = (point.0 - self.through.0) * x + (point.1 - self.through.1) * y;
         let slope = self.towards.0 * x + self.towards.1 * y;
@@ -242,7 +244,7 @@ impl Line {
         (self.range.0 + 0.5 < self.range.1).then_some(self)
     }
 
-    /// The part that ends before a figure, seen from a point; all of it if it passes the figure.
+    /// If the segment crosses `obstacle`, shortens it so that it stops on the side facing `seen_from`.
     fn short_of(self, figure: &Rect, seen_from: Point) -> Option<Self> {
         let ((from, to), radius) = (self.ends(), figure.w.max(figure.h) / 2.0);
         if !figure.is_crossed([from, to]) {
@@ -266,7 +268,8 @@ impl Line {
     }
 }
 
-/// The straight line that keeps furthest from both sides, with the room between them; negative if it cuts a node.
+/// Returns the widest gap between two sides and the straight line through its middle. The gap is negative if the
+/// line crosses a node.
 fn straight(places: &Places, one: NodeSet, other: NodeSet) -> (f64, Line) {
     let tried = (0..DIRECTIONS).map(|step| {
         let (y, x) = libm::sincos(f64::from(step) / f64::from(DIRECTIONS) * TAU);
@@ -284,7 +287,7 @@ fn straight(places: &Places, one: NodeSet, other: NodeSet) -> (f64, Line) {
     tried.max_by(|one, other| one.0.total_cmp(&other.0)).expect("there are directions")
 }
 
-/// The points that are equally near to two nodes, and nearer than to any other.
+/// Returns the segment whose points are equidistant from two nodes and closer to them than to any other node.
 fn border(places: &Places, one: usize, other: usize) -> Option<Line> {
     let centre = |node: usize| places.bodies[node].0.centre();
     let (a, b) = (centre(one), centre(other));

@@ -1,4 +1,4 @@
-//! The texts of a scene: values, ballots and the labels of messages, with the nodes' names.
+//! Formats the values, ballots and message labels in a scene, using the scenario's node names.
 
 use super::super::{hue, names};
 use crate::model::picture::{Chip, Frame, Layout};
@@ -9,37 +9,38 @@ use crate::model::{
 use crate::sim::{Cluster, Detail, Kind, Sieve};
 use std::collections::BTreeMap;
 
-/// The most changes of roles that are read to see whether rounds tell the ballots apart.
+/// The maximum number of role changes to scan when checking that every ballot has a unique round.
 const ROLES_READ: usize = 1_000;
-/// The most entries before that of a transaction that are read to see whether it was aborted.
+/// The maximum number of earlier log entries to scan when checking whether a transaction was aborted.
 const ENTRIES_READ: usize = 64;
-/// Stands for no value, and for a no-op.
+/// The symbol for a missing value or a no-op.
 pub(crate) const NOTHING: &str = "∅";
-/// Stands between the value that an entry expects and the one that it writes.
+/// The separator between the expected and new values of a compare-and-set entry.
 pub(crate) const CHANGES: char = '→';
 
-/// The way in which a chip is filled.
+/// The fill style of a chip, which is a small coloured label for a value or message in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fill {
-    /// Certain, or a request.
+    /// A final value, or a request.
     Solid,
-    /// Certain, although its node does not know that yet.
+    /// A value that is final, although its node does not know that yet.
     Pale,
-    /// An answer, or a value without an epoch.
+    /// Only an outline. It is used for a reply, or for a value that belongs to no term or ballot.
     Hollow,
-    /// Not yet certain.
+    /// A value that is not final yet.
     Dashed,
-    /// Refused, aborted or expired.
+    /// A value that was rejected or aborted, or has expired.
     Refused,
 }
 
-/// A chip in words.
+/// A chip (a small coloured label), formatted for display.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Tag {
     pub text: String,
     pub hue: u8,
     pub fill: Fill,
-    /// The [keys](Wording::key) of the nodes, values and epochs in it, with a space between them.
+    /// The space-separated [keys](SceneFormatter::highlight_key) of the nodes, values and epochs in the chip. They
+    /// let the page highlight the chip when a caption refers to one of them.
     pub ties: String,
 }
 
@@ -49,7 +50,7 @@ impl Tag {
     }
 }
 
-/// All that is needed to put the state of a run into words.
+/// The context needed to format a run's state as localised text.
 pub(crate) struct Wording<'a> {
     pub run: &'a dyn Cluster,
     pub spec: &'static Spec,
@@ -69,13 +70,13 @@ impl<'a> Wording<'a> {
             let Detail::Role { epoch, .. } = record.detail() else { return false };
             read > ROLES_READ || *rounds.entry(Ballot::from_bits(epoch).round()).or_insert(epoch) != epoch
         };
-        // Ballots that are no epochs are the ids of transactions.
+        // If a protocol's epochs are not ballots, any ballots are transaction IDs.
         let are_rounds_unique = spec.epoch.kind != ArgKind::Ballot
             || run.trace().first(0..usize::MAX, &Sieve::of(&[Kind::Role]), &mut is_in_doubt).is_none();
         Self { run, spec, layout, lang, names: layout.names(lang), are_rounds_unique }
     }
 
-    /// A value as the picture shows it.
+    /// Formats a value for the diagram.
     pub(crate) fn arg(&self, arg: Arg) -> String {
         let mut out = String::new();
         if let Arg::Packed(ArgKind::Ballot, bits) = arg
@@ -101,7 +102,8 @@ impl<'a> Wording<'a> {
         self.arg(Arg::Packed(self.spec.epoch.kind, epoch))
     }
 
-    /// An epoch: `term 2`; nothing before the first.
+    /// Formats an epoch, such as `term 2`. Returns `None` before the first epoch or if the protocol's epochs have
+    /// no name.
     pub(crate) fn epoch(&self, epoch: u32) -> Option<String> {
         let name = self.layout.epoch.unwrap_or(self.spec.epoch.name);
         (epoch != 0 && !name.en.is_empty()).then(|| format!("{} {}", name.get(self.lang), self.number(epoch)))
@@ -111,7 +113,8 @@ impl<'a> Wording<'a> {
         hue(self.spec.epoch.kind, epoch)
     }
 
-    /// The key by which a sentence finds a node, value or epoch in the picture: `S1`, `a`, `2`.
+    /// Returns the key that links a node, value or epoch in a caption to its occurrences in the diagram, such as
+    /// `S1`, `a` or `2`.
     pub(crate) fn key(arg: Arg) -> Option<String> {
         let Arg::Packed(kind, word) = arg else { return None };
         match kind {
@@ -124,7 +127,7 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// A text with a value for each `{name}`.
+    /// Replaces each `{name}` placeholder in `text` with `value(name)`.
     pub(crate) fn filled(&self, text: Text, value: &dyn Fn(&str) -> String) -> String {
         let mut out = String::new();
         fill(&mut out, text.get(self.lang), self.lang, &|out, name| out.push_str(&value(name)));
@@ -172,7 +175,7 @@ impl<'a> Wording<'a> {
         })
     }
 
-    /// The entry that a node had at an index in an epoch, if its log still tells that.
+    /// Formats the entry that a node had at `index` during `epoch`, if this can still be determined from its log.
     pub(crate) fn held(&self, node: NodeId, epoch: u32, index: u32) -> Option<String> {
         let seen = self.run.inspect(node);
         let entry =
@@ -180,7 +183,8 @@ impl<'a> Wording<'a> {
         Some(self.entry(node, Index(index), entry.command))
     }
 
-    /// Entries that a node sent in an epoch: by their values if its log still tells them, and else by their indices.
+    /// Formats the entries that a node sent in an epoch. Uses their values if its log still has them, and their
+    /// indices otherwise.
     fn entries(&self, from: NodeId, epoch: u32, first: u32, count: u32) -> String {
         let entry = |index: u32| self.held(from, epoch, index).unwrap_or_else(|| format!("#{index}"));
         match count {
@@ -190,8 +194,8 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// An entry of a transaction over two shards. It prepares the transaction, except in the log of the coordinating
-    /// shard: there it commits it, unless an abort came first.
+    /// Labels a log entry of a two-shard transaction. In the coordinating shard, the entry commits the transaction
+    /// unless an abort came first. In the other shard, it prepares the transaction.
     fn transaction(&self, node: NodeId, index: Index, command: &Command) -> Option<String> {
         let shards = || self.layout.groups.iter().filter(|group| group.frame == Frame::Replicated);
         let Op::Pair { a, b, .. } = command.op else { return None };
@@ -207,7 +211,7 @@ impl<'a> Wording<'a> {
         (!is_late).then(|| said!(self.lang, "commit T{tx}", tx))
     }
 
-    /// An entry of a node's log, in a few letters.
+    /// Returns a short label for an entry in a node's log.
     pub(crate) fn entry(&self, node: NodeId, index: Index, command: Command) -> String {
         let (lang, op) = (self.lang, command.op);
         if let Some(record) = self.transaction(node, index, &command) {
@@ -237,7 +241,7 @@ impl<'a> Wording<'a> {
         said!(self.lang, "weights")
     }
 
-    /// A client's value, as a recording wrote it or as the scenario names it.
+    /// Formats a client's value, using the original text from a recording or the name from the scenario.
     pub(crate) fn value(&self, value: Value) -> String {
         self.run
             .literals()
@@ -262,7 +266,7 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// The answer to a client: `done`.
+    /// Formats a reply to a client, such as `done`.
     pub(crate) fn answer(&self, outcome: Outcome) -> String {
         if let Outcome::Value(Some(value)) = outcome {
             return self.value(value);
@@ -270,7 +274,7 @@ impl<'a> Wording<'a> {
         self.names.apply(&super::super::answer(outcome, self.lang))
     }
 
-    /// The name of one of `clients`.
+    /// Returns a client's display name, given the total number of `clients`.
     pub(crate) fn client(&self, client: u16, clients: usize) -> String {
         if let Some(name) = self.names.client(crate::model::ClientId(client)) {
             return name.to_owned();
@@ -278,7 +282,7 @@ impl<'a> Wording<'a> {
         if clients > 1 { said!(self.lang, "client {n}", n = client + 1) } else { said!(self.lang, "client") }
     }
 
-    /// The name of a phase within a sentence.
+    /// Returns a phase's name for use in the middle of a sentence.
     pub(crate) fn phase(&self, phase: usize) -> String {
         self.spec.phases.get(phase).map(|word| names::within(word.name.get(self.lang))).unwrap_or_default()
     }

@@ -1,4 +1,4 @@
-//! Draws the times in which nodes lead, are down or are paused.
+//! Adds the bands that show when a node is the leader, down or paused.
 
 use super::steps::Builder;
 use super::{Band, Colour, Mark, MarkKind, Note, Order};
@@ -7,7 +7,7 @@ use crate::sim::{Detail, FaultSpec, FaultType, Kind, Record, Sieve};
 use crate::view::names;
 
 impl Builder<'_> {
-    /// Begins the bands of the nodes that lead, or are down or paused, when the diagram begins.
+    /// Starts bands for the nodes that are already leaders, down or paused at the start of the diagram.
     pub(super) fn begin_bands(&mut self) {
         let start = self.scope.records.start;
         for node in NodeId::all(self.roles.len()).filter(|_| start > 0) {
@@ -58,7 +58,7 @@ impl Builder<'_> {
         Mark { kind: MarkKind::Fault(fault), note: Note { text, colour: Colour::Bad }, event: 0 }
     }
 
-    /// Ends the band of a lane that is a leader's, or that is not.
+    /// Ends a lane's open leader band if `is_leader` is set, and its open crash or pause band otherwise.
     fn end_band(&mut self, lane: usize, is_leader: bool, step: Option<usize>) {
         let is_open =
             |band: &&mut Band| band.lane == lane && band.hue.is_some() == is_leader && band.until.is_none();

@@ -7,12 +7,13 @@ use crate::rounds::Answer;
 use crate::sim::{Detail, Kind, Record, Sieve};
 use crate::verdict::is_wrong_answer;
 
-/// The most records between a request and its arrival.
+/// The maximum number of records to search for a request's arrival.
 const RECORDS_MAX: usize = 20_000;
 
 impl Builder<'_> {
-    /// The record at which the request in a record arrives or is lost; `None` while it is in flight. The trace has no record
-    /// for an arrival, but it is the only event of a node that does not begin with its cause.
+    /// Returns the index of the record at which the request sent in `call` arrives or is lost, or `None` if it is
+    /// still in flight. Request arrivals are not recorded, but they are the only node events that do not start with
+    /// a record of their cause.
     pub(super) fn arrival_of(&self, call: usize, last_asked: &mut [usize]) -> Option<usize> {
         let (own, end) = (&self.trace.records()[call], self.scope.records.end);
         let Detail::Call { command, .. } = own.detail() else { return None };
@@ -104,7 +105,8 @@ impl Builder<'_> {
             let arrow = self.client_arrow(step, lane);
             self.calls.insert(place, arrow);
         } else if let Detail::Decide { command, .. } = detail {
-            // Where nodes may lie, each of them replies when it executes a request, and the client waits for several.
+            // In Byzantine protocols, every node replies when it executes a request, and the client waits for
+            // several replies.
             let step = self.step_of(lane, self.trace.event_of(place));
             let waiting = self.pending.iter_mut().find(|(known, _)| *known == command.request);
             waiting.into_iter().for_each(|(_, steps)| steps.extend(step));
@@ -121,7 +123,8 @@ impl Builder<'_> {
         }
     }
 
-    /// The step from which a reply leaves a node.
+    /// Returns the index of the diagram step in a node's `lane` at which its reply to a client starts, adding a
+    /// step if necessary.
     fn replying_step(&mut self, place: usize, lane: usize) -> usize {
         let is_up = |last: &usize| self.out.steps[*last].mark.as_ref().is_none_or(|mark| mark.event != 0);
         let last = self.last[lane].filter(is_up);
@@ -156,7 +159,7 @@ impl Builder<'_> {
             }
             return;
         };
-        // A client that gives up has got no message.
+        // A client that times out has not received a message.
         if outcome != Outcome::Unknown && repliers.is_empty() {
             repliers.push(self.replying_step(place, lane));
         }

@@ -1,4 +1,4 @@
-//! Logical clocks, and the events that happened before another. Both see only the messages that are drawn.
+//! Computes logical clocks and the happens-before relation, considering only the messages that are drawn.
 
 use super::{Diagram, MarkKind, Order, Step};
 
@@ -8,14 +8,15 @@ impl Step {
         self.mark.as_ref().is_some_and(|mark| matches!(mark.kind, MarkKind::Down | MarkKind::Stopped(_)))
     }
 
-    /// Whether a node or client sends or receives here.
+    /// Returns whether a node or client sends or receives a message at this step.
     pub(crate) fn is_event(&self) -> bool {
         !self.is_loss() && self.order != Order::Free && (self.sends || !self.inbound.is_empty())
     }
 }
 
 impl Diagram {
-    /// For each step, the events directly before it: the last one on its lane, and the senders of its messages.
+    /// Returns each step's direct predecessors: the previous event in its lane and the steps that sent its incoming
+    /// messages.
     fn causes(&self) -> Vec<Vec<usize>> {
         let mut last = vec![None; self.lanes.len()];
         let causes = |(place, step): (usize, &Step)| {
@@ -44,7 +45,7 @@ impl Diagram {
         }
     }
 
-    /// For each step, whether it is the chosen one or happened before it.
+    /// Returns a flag for each step that says whether it is `chosen` or happened before `chosen`.
     pub(crate) fn past(&self, chosen: usize) -> Vec<bool> {
         let mut past: Vec<bool> = (0..self.steps.len()).map(|step| step == chosen).collect();
         for (place, causes) in self.causes().into_iter().enumerate().rev() {

@@ -1,11 +1,11 @@
-//! What the menus of a sequence diagram say about a message or an answer.
+//! The details that the sequence diagram's menus show for a message or a response.
 
 use crate::model::picture::Layout;
 use crate::model::{Arg, ArgKind, Fact, Lang, Time, said, shown};
 use crate::sim::{Cluster, Detail, Kind, Loss, MessageName, Sieve};
 use crate::view::scene::wording::Wording;
 
-/// The sentences of the rules that fire in an event, with their sources.
+/// Describes each rule that fires in an event, together with its citation.
 #[must_use]
 pub fn rules_of(run: &dyn Cluster, event: u32, lang: Lang) -> Vec<(String, &'static str)> {
     let sentence = |record: &crate::sim::Record| {
@@ -16,26 +16,26 @@ pub fn rules_of(run: &dyn Cluster, event: u32, lang: Lang) -> Vec<(String, &'sta
     run.trace().event(event).iter().filter_map(sentence).collect()
 }
 
-/// All that the trace knows about a message.
+/// The information in the trace about one message.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct MessageDetails {
-    /// Its kind and facts.
+    /// The message's type and packed arguments.
     pub fact: Fact,
-    /// Its label in the diagram, which also names the entries that it carries.
+    /// The message's label in the diagram, including any log entries that it carries.
     pub label: String,
-    /// The time at which it was sent.
+    /// The time at which the message was sent.
     pub sent: Time,
-    /// The name and value of each of its fields.
+    /// The name and formatted value of each field.
     pub fields: Vec<(&'static str, String)>,
-    /// A sentence about its way.
+    /// A description of when the message was sent and whether it was delivered.
     pub journey: String,
-    /// Whether it was lost.
+    /// Whether the message was lost.
     pub is_lost: bool,
 }
 
 impl MessageDetails {
-    /// The details of a message that was sent up to the moment on show.
+    /// Looks up a message, or returns `None` if it has not been sent by the run's current position.
     #[must_use]
     pub fn of(run: &dyn Cluster, layout: &Layout, name: MessageName, lang: Lang) -> Option<Self> {
         let (trace, spec) = (run.trace(), run.spec());

@@ -1,4 +1,4 @@
-//! Ranks the parts of a diagram that a figure can show, if it has no room for the whole.
+//! Ranks the excerpts of a sequence diagram, for figures that are too small to show all of it.
 
 use super::window::event_start;
 use super::{ArrowStyle, Colour, Diagram, Divider, MarkKind, Step};
@@ -7,7 +7,7 @@ use crate::rounds::RoundResult;
 use crate::sim::{Cluster, Detail};
 use std::ops::Range;
 
-// The worth of what an excerpt shows. The writer's choices outweigh everything else.
+// The scores for the elements in an excerpt. The author's choices outweigh everything else.
 const NOTE: i32 = 2_000;
 pub(crate) const REQUESTED: i32 = 1_000;
 pub(crate) const OUTCOME: i32 = 400;
@@ -17,12 +17,12 @@ const DECISION: i32 = 60;
 const ROUND: i32 = 30;
 pub(crate) const WORDS: i32 = 15;
 
-/// Something to show, from its first record to its last.
+/// A range of trace records that is worth including in an excerpt.
 #[derive(Clone, Copy)]
 pub(crate) struct Feature {
     first: usize,
     last: usize,
-    /// What an excerpt gains by showing all of it, and loses by showing only a part.
+    /// The score that a diagram excerpt earns if it contains this whole range of trace records.
     worth: i32,
     penalty: i32,
 }
@@ -48,17 +48,19 @@ impl Feature {
 }
 
 impl Diagram {
-    /// The record of the step that sends the message to a step, or else its own.
+    /// Returns the record of the step that sent `step` its first incoming message, or its own record if it has none.
     fn cause_of(&self, step: &Step) -> usize {
         step.inbound.first().map_or(step.record, |arrow| self.steps[self.arrows[*arrow].from].record)
     }
 
-    /// Everything from the message that leads to one step up to another step.
+    /// Returns the range of trace records from the message that caused the diagram step `from` up to the step `to`.
+    /// An excerpt that contains it scores `worth`.
     pub(crate) fn feature(&self, from: &Step, to: &Step, worth: i32) -> Feature {
         Feature { first: self.cause_of(from), ..Feature::at(to.record, worth) }
     }
 
-    /// Everything that is worth showing. Repetitions are worth little.
+    /// Returns the trace range of each diagram element, with a score for how important it is to include in an
+    /// excerpt. Repeated elements score lower.
     pub(crate) fn features(&self, run: &dyn Cluster) -> Vec<Feature> {
         let (mut all, mut seen, mut has_decided) = (Vec::new(), Vec::new(), false);
         let mut once = |text: &str, worth: i32| {
@@ -67,7 +69,7 @@ impl Diagram {
             if is_new { worth } else { worth / 4 * i32::from(!text.is_empty()) }
         };
         let record = |step: usize| self.steps[step].record;
-        // If nothing disturbs a run, its point is how it comes to a decision.
+        // In a run without faults, the most important part is how the decision is reached.
         let is_calm = run.faults().is_empty() && run.plan().interventions.is_empty();
         let decision = if is_calm && run.violations().is_empty() { OUTCOME } else { DECISION };
         for (index, step) in self.steps.iter().enumerate() {
@@ -124,7 +126,8 @@ impl Diagram {
         all
     }
 
-    /// The records at which an excerpt can begin or end, in order, each with the first step after it.
+    /// Returns the points at which an excerpt of the diagram can begin or end, as ordered pairs of a trace record
+    /// index and the index of the next diagram step.
     pub(crate) fn boundaries(&self, run: &dyn Cluster) -> Vec<(usize, usize)> {
         let mut all: Vec<(usize, usize)> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
@@ -138,8 +141,9 @@ impl Diagram {
     }
 }
 
-/// The excerpts that begin at one of the first `starts` boundaries, with their lengths, the best first. Each boundary
-/// has its position along time. Only the shortest excerpt from a boundary may be longer than `room`.
+/// Returns the excerpts that start at one of the first `starts` boundaries, with their lengths, best first. Each
+/// boundary is a record and its position on the time axis. Only the shortest excerpt from each boundary may be
+/// longer than `room`.
 pub(crate) fn ranked(
     boundaries: &[(usize, f64)],
     starts: usize,

@@ -1,4 +1,4 @@
-//! Folds rounds that only repeat what the diagram has already shown since the last fault or successful request.
+//! Collapses (folds) rounds that repeat what the diagram has already shown since the last fault or successful request.
 
 use super::Scope;
 use super::selection::Selection;
@@ -8,29 +8,32 @@ use crate::rounds::{Part, RoundResult, Rounds};
 use crate::sim::{Cluster, Detail, Kind, Sieve};
 use std::ops::Range;
 
-/// The smallest number of rounds or messages that are worth a fold.
+/// The minimum number of repeated voting rounds that the sequence diagram collapses into one line. For messages
+/// outside rounds, the minimum is twice as high.
 const FOLDED_MIN: usize = 3;
 
-/// A part of the trace that is folded, and the sentence that stands for it.
+/// A collapsed range of the trace and the text that replaces it.
 pub(super) struct Fold {
     pub records: Range<usize>,
     pub text: String,
 }
 
-/// What makes one item a repetition of another.
+/// The key by which diagram items are compared to detect repetitions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pattern {
-    /// A round: the code of its request, its result, its votes, and its asker if it was won.
+    /// A voting round, identified by its request type, its result, its vote count (0 if it was won) and the bit set
+    /// of its requesters (0 unless it was won).
     Round(Option<u8>, Option<RoundResult>, u32, u128),
     /// A message outside any round: its code, its sender, and whether it is lost.
     Message(u8, u8, bool),
-    /// A notable rule, and its node.
+    /// A notable protocol rule that fired, identified by the rule's code and the node's ID.
     Rule(u8, u8),
-    /// Something after which nothing is a repetition.
+    /// A significant event that resets the detection of repetitions.
     News,
 }
 
-/// Finds the folds, and removes their rounds and messages from a selection.
+/// Returns the repetitive trace ranges that the diagram collapses, and removes their rounds and messages from
+/// `selection`.
 pub(super) fn folds(
     run: &dyn Cluster,
     all: &Rounds,
@@ -59,7 +62,7 @@ pub(super) fn folds(
     folds
 }
 
-/// The patterns of all that is drawn, each with its record, in order.
+/// Returns the record index and repetition key of every drawn item, in trace order.
 fn items(run: &dyn Cluster, all: &Rounds, scope: &Scope, selection: &Selection) -> Vec<(usize, Pattern)> {
     let (trace, spec, mut items) = (run.trace(), run.spec(), Vec::new());
     let (records, mut events) = (&scope.records, Vec::new());
@@ -89,7 +92,7 @@ fn items(run: &dyn Cluster, all: &Rounds, scope: &Scope, selection: &Selection) 
                 items.push((place, Pattern::Rule(rule.code, record.node.0)));
             }
         } else if record.kind == Kind::Role {
-            // Without tallies, only a new leader tells a won election from a repetition.
+            // Without tallies, a new leader is the only sign that an election was won rather than repeated.
             items.extend((record.leads() && spec.rounds.is_empty()).then_some((place, Pattern::News)));
         } else if !matches!(detail, Detail::Return { outcome, .. } if !outcome.is_yes()) {
             items.push((place, Pattern::News));
@@ -109,7 +112,7 @@ fn items(run: &dyn Cluster, all: &Rounds, scope: &Scope, selection: &Selection) 
     items
 }
 
-/// The fold within a row of repetitions. One whole period stays visible on either side of it.
+/// Folds the middle of a sequence of repetitions, leaving one full cycle visible on each side.
 fn fold(run: &dyn Cluster, repeats: &[(usize, Pattern)], lang: Lang) -> Option<Fold> {
     let mut period = Vec::new();
     for (_, pattern) in repeats {

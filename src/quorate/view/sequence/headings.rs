@@ -1,4 +1,4 @@
-//! The headings of rounds, with their colours and sides.
+//! Builds the heading of each round, and chooses its colour and which side of the lanes it appears on.
 
 use super::steps::Builder;
 use super::{Colour, Diagram, Heading, HeadingTally, Mark, MarkKind, Note, Order};
@@ -7,11 +7,11 @@ use crate::rounds::{Part, Round, Rounds, Tally};
 use crate::view::scene::wording::Wording;
 use crate::view::{HUES, hue, message_hue};
 
-/// The colours of rounds: by asker where several compete, and by epoch where they follow one another.
+/// Assigns colours to rounds. Competing requesters get different colours, and successive rounds are coloured by epoch.
 pub(super) struct Hues {
-    /// The nodes that have a colour of their own, in its order.
+    /// The nodes that have their own colour, in colour order.
     askers: Vec<NodeId>,
-    /// Each epoch with a node that asks in it, in the order of their first rounds.
+    /// The pairs of an epoch and a node that requests votes in it, in order of first appearance.
     rivals: Vec<(u32, NodeId)>,
     kind: crate::model::ArgKind,
 }
@@ -35,7 +35,7 @@ impl Hues {
         self.askers.iter().position(|asker| *asker == node).map(|place| (place % usize::from(HUES)) as u8 + 1)
     }
 
-    /// The colour of what a node asks in an epoch. Its rivals in that epoch have others.
+    /// Returns the hue of a node's requests in an epoch. Competing nodes in the same epoch get different hues.
     pub(super) fn of(&self, node: NodeId, epoch: u32) -> u8 {
         let mut rivals = self.rivals.iter().filter(|(own, _)| *own == epoch);
         let shift =
@@ -79,7 +79,7 @@ impl Builder<'_> {
             .iter_mut()
             .filter(|note| note.colour == Colour::Hue(0))
             .for_each(|note| note.colour = Colour::Hue(hue));
-        // The asker's own vote needs no request. If it sends itself one, that replaces this mark.
+        // The requester's own vote needs no request. If it does send itself a request, that replaces this mark.
         if tally.is_some_and(|tally| tally.count.yes.contains(node)) && !round.is_all_to_all() {
             let note = Note { text: String::new(), colour: Colour::Hue(hue) };
             own.own_vote = Some(Mark { kind: MarkKind::Counted, note, event: self.trace.event_of(place) });
@@ -109,7 +109,7 @@ fn bar(tally: &Tally) -> HeadingTally {
     let weight = |node| count.weight_of(node);
     let voters = count.voters.and(count.yes).iter().chain(count.voters.minus(count.yes).iter());
     let mut shares: Vec<u32> = voters.map(weight).collect();
-    // The asker may report votes that cannot be told apart.
+    // The requester may report votes that cannot be attributed to individual voters.
     if shares.iter().sum::<u32>() != count.total {
         shares = vec![1; count.total as usize];
     }
@@ -117,7 +117,7 @@ fn bar(tally: &Tally) -> HeadingTally {
 }
 
 impl Diagram {
-    /// Adds the asker's name to the titles of neighbouring rounds that differ in nothing else.
+    /// Adds the requester's name to the titles of nearby rounds that would otherwise be identical.
     pub(super) fn name_rivals(&mut self, colon: &str) {
         let lane = |heading: &Heading| self.steps[heading.steps.0].lane;
         let is_rival = |(place, own): (usize, &Heading)| {
@@ -133,7 +133,7 @@ impl Diagram {
         }
     }
 
-    /// Of two overlapping rounds of different askers, gives the one on the later lane its heading on the far side.
+    /// If rounds from two requesters overlap, moves the heading of the round in the later lane to the opposite side.
     pub(super) fn choose_sides(&mut self) {
         if self.lanes.iter().any(|lane| lane.is_opposite) {
             return;

@@ -10,18 +10,17 @@ use crate::view::scene::clients::client_of;
 use crate::view::scene::wording::Wording;
 use std::hash::Hasher as _;
 
-/// The most clients that get lanes of their own. More of them share one.
+/// The maximum number of clients that get their own lanes. If there are more, all clients share one lane.
 const CLIENTS_MAX: usize = 3;
-/// The most nodes that get lanes of their own.
+/// The maximum number of nodes that get their own lanes.
 const NODES_MAX: usize = 12;
 
 pub(super) struct Lanes {
     pub all: Vec<Lane>,
-    /// The lane of each node.
     of_nodes: Vec<Option<usize>>,
     /// The clients in the order of their lanes, which come first.
     clients: Vec<ClientId>,
-    /// The nodes that only ask, such as proposers. They stand for their clients, which then have no lanes.
+    /// The nodes that only send requests, such as proposers. They represent their clients, which then get no lanes.
     pub askers: NodeSet,
 }
 
@@ -69,7 +68,7 @@ impl Lanes {
         } else {
             merged(words, all, selection, (nodes, scope.shown), room.min(9), history)
         };
-        // Every second asker stands on the far side of the voters.
+        // Alternate the requesters between the two sides of the voters.
         let rank = |group: &NodeSet| askers.iter().position(|node| *group == NodeSet::only(node));
         let side = |group: &NodeSet| rank(group).map_or(1, |rank| 2 * (rank as u64 % 2));
         let first = |group: &NodeSet| group.iter().next().map_or(0, |node| u64::from(node.0));
@@ -122,7 +121,8 @@ fn mix(digest: &mut u64, word: u64) {
     *digest = next.finish();
 }
 
-/// Divides nodes into at most `room` lanes. Askers get their own, and the others share one with those that answer alike.
+/// Divides nodes into at most `room` lanes. Requesters get their own lanes, and other nodes share a lane if they
+/// respond in the same way.
 fn merged(
     words: &Wording,
     all: &Rounds,

@@ -1,4 +1,4 @@
-//! Draws messages as arrows, and answers as marks on the lanes of their voters.
+//! Draws messages as arrows, and responses as marks in the voters' lanes.
 
 use super::steps::Builder;
 use super::{Arrow, ArrowStyle, Colour, Diagram, Mark, MarkKind, Note, Order};
@@ -8,7 +8,7 @@ use crate::rounds::{Answer, Message, Part, Round, RoundResult, acknowledges};
 use crate::view::message_hue;
 use std::collections::BTreeMap;
 
-/// The smallest number of equal reasons in a round that are written only once.
+/// If at least this many messages in a round fail for the same reason, only the first is labelled with the reason.
 const REPEATS_MIN: usize = 3;
 
 impl<'a> Builder<'a> {
@@ -35,7 +35,8 @@ impl<'a> Builder<'a> {
         heading.map_or_else(own, |heading| self.out.headings[heading].hue)
     }
 
-    /// Keeps one of the messages that a merged lane sends or receives with the same outcome.
+    /// For lanes that represent several nodes, draws a single arrow for all similar messages that have the same
+    /// outcome.
     pub(super) fn merge_alike(&mut self) {
         let mut firsts: BTreeMap<u64, usize> = BTreeMap::new();
         for (place, message) in self.all.messages.iter().enumerate() {
@@ -55,7 +56,7 @@ impl<'a> Builder<'a> {
                 (None, Some(reply)) => 1 + u64::from(reply.is_counted),
                 (None, None) => 9 + u64::from(self.is_nil(message)),
             };
-            // Outside rounds, the messages of a tenth of a second are alike.
+            // Outside rounds, merge messages of the same type within each 100 ms period.
             let period = || {
                 1 << 31
                     | (self.trace.records()[message.sent].at().0 / 100_000) << 8
@@ -83,7 +84,7 @@ impl<'a> Builder<'a> {
             }
             return;
         }
-        // A reply leaves from its answer's mark, unless the voter has done something else while it wrote to its disk.
+        // A reply starts at the voter's response mark, unless the voter did something else while writing to disk.
         let asked = message
             .request
             .and_then(|request| self.arrivals[request])
@@ -140,7 +141,7 @@ impl<'a> Builder<'a> {
         self.involve(&message, from, step);
     }
 
-    /// Extends the box of a message's round to a lane, and to a step unless the round has ended before.
+    /// Extends the box of a message's round to include `lane`, and also `step` unless the round has already ended.
     fn involve(&mut self, message: &Message, lane: usize, step: usize) {
         let Some((round, heading)) =
             self.round(message).zip(message.round.and_then(|round| self.headings[round]))
@@ -172,7 +173,7 @@ impl<'a> Builder<'a> {
             let shares = message.round.filter(|_| self.is_vote(&message));
             self.stop(place, (lane, sender), Answer::of_loss(loss), shares, self.alike[id])
         } else if self.is_vote(&message) && !self.scope.is_exact {
-            // All votes that decide something at a node meet in one mark, so that a phase takes one column.
+            // All votes that contribute to a node's result end at one mark, so that a phase takes only one column.
             let tally = self
                 .round(&message)
                 .and_then(|round| round.tallies.iter().find(|tally| tally.node == message.to));
@@ -197,7 +198,8 @@ impl<'a> Builder<'a> {
         self.involve(&message, lane, step);
     }
 
-    /// The step at which a message from a step stops. The votes of one round that are lost alike share it.
+    /// Returns the step at which a lost message's arrow ends. Votes in one round that are lost for the same reason
+    /// share a step.
     pub(super) fn stop(
         &mut self,
         place: usize,
@@ -229,14 +231,15 @@ impl<'a> Builder<'a> {
         step
     }
 
-    /// Whether a rule of an event refuses the request of a round.
+    /// Returns whether a protocol rule that fired in `event` rejects the round's request.
     fn is_refused(&self, round: &Round, event: u32) -> bool {
         let mut rules = self.trace.event(event).iter().filter_map(|record| record.rule());
         let refusals = round.kind.map_or(&[][..], |kind| kind.refusals);
         rules.any(|rule| refusals.contains(&self.words.spec.rules[usize::from(rule.code)].name))
     }
 
-    /// The mark for what a node does with a request. The note of its rule is added later.
+    /// Returns the symbol (such as a vote or a refusal) to draw in the receiver's lane for the request with message
+    /// index `id`. The protocol rule's note is added later.
     fn answer(&self, id: usize) -> Option<Mark> {
         let (request, run) = (&self.all.messages[id], self.words.run);
         let (round, event) = (self.round(request), self.trace.event_of(request.end?));
@@ -248,7 +251,7 @@ impl<'a> Builder<'a> {
             .is_some_and(|kind| kind.needs != Needs::Nothing || kind.log.is_some());
         let (kind, text) = match reply.zip(round) {
             Some((reply, _)) if reply.part == Part::Refusal => {
-                // The mark has a cross of its own.
+                // The mark already shows a cross.
                 let label = || self.texts.label(reply).trim_end_matches(" ✗").to_owned();
                 (MarkKind::Refusal, if has_note { String::new() } else { label() })
             }
@@ -315,7 +318,7 @@ impl<'a> Builder<'a> {
 }
 
 impl Diagram {
-    /// Where many messages of a round fail for the same reason, leaves the words only in the first mark.
+    /// If many messages in a round fail for the same reason, shows the reason only on the first mark.
     pub(super) fn omit_repeated_reasons(&mut self) {
         let mut failures: Vec<(usize, &str, usize)> = Vec::new();
         for (place, step) in

@@ -1,7 +1,8 @@
-//! A run as a sequence diagram of [rounds](crate::rounds): what it shows and in which order, but not where.
+//! Converts a run into a sequence diagram of [rounds](crate::rounds). This module determines the contents and their
+//! order, but not their positions.
 //!
-//! A round is labelled once, in a heading with its tally. Each answer is a mark on its voter's lane, and only messages
-//! outside any round carry labels.
+//! Each round is labelled once, by a heading with its tally. Each response is a mark in the voter's lane, and only
+//! messages outside any round have labels.
 //!
 //! | what | file |
 //! |---|---|
@@ -41,10 +42,10 @@ use crate::rounds::{RoundResult, Rounds};
 use crate::sim::Trace;
 use std::ops::Range;
 
-/// What a diagram is to show.
+/// The options that select what a sequence diagram shows.
 #[derive(Clone)]
 pub(crate) struct Scope<'a> {
-    /// The records that are drawn.
+    /// The range of trace record indices that the diagram covers.
     pub records: Range<usize>,
     /// The names of the messages that are left out, separated by commas.
     pub hide: &'a str,
@@ -52,120 +53,124 @@ pub(crate) struct Scope<'a> {
     pub lanes_max: usize,
     /// Whether nodes that do nothing have no lane.
     pub omits_idle: bool,
-    /// The nodes that a caption is about, which keep their lanes.
+    /// The nodes that a caption mentions, which always get a lane.
     pub shown: NodeSet,
     /// Whether every event must be drawn, as logical clocks require.
     pub is_exact: bool,
-    /// Whether to leave out a request that is sent again only because its answer is slow.
+    /// Whether to omit requests that were resent only because the reply was slow.
     pub omits_resent: bool,
-    /// The main events, if only those are drawn.
+    /// The key events to keep if the diagram is condensed, or `None` for a full diagram.
     pub outline: Option<&'a Outline>,
-    /// The writer's notes.
+    /// The story author's notes and their positions.
     pub notes: Vec<(NotePlace, String)>,
 }
 
-/// The place of a writer's note in a run.
+/// The time or message to which an author's note is attached.
 #[derive(Clone, Copy)]
 pub(crate) struct NotePlace {
-    /// Its time, or that at which its message is due.
+    /// The time of the note, or the arrival time of its message.
     pub at: Time,
-    /// The record in which its message is sent.
+    /// The index of the record in which the note's message is sent.
     pub sent: Option<usize>,
 }
 
 impl NotePlace {
-    /// Its time, or that at which its message is sent.
+    /// Returns the send time of the note's message, or the note's own time if it has no message.
     pub(crate) fn time_of_start(self, trace: &Trace) -> Time {
         self.sent.map_or(self.at, |sent| trace.records()[sent].at())
     }
 
-    /// The record after which it is drawn.
+    /// Returns the index of the record after which the note is drawn.
     pub(crate) fn record(self, trace: &Trace) -> usize {
         trace.after(self.at).saturating_sub(1)
     }
 }
 
-/// A writer's note in a diagram.
+/// A story author's note in a sequence diagram.
 #[derive(Debug)]
 pub(crate) struct StoryNote {
     pub lines: Vec<String>,
-    /// The divider that keeps its place, and the message that it points at.
+    /// The index of the divider step that reserves space for the note.
     pub step: usize,
     pub arrow: Option<usize>,
 }
 
-/// A sequence diagram.
+/// The contents of a sequence diagram, before layout.
 #[derive(Debug, Default)]
 pub(crate) struct Diagram {
     pub lanes: Vec<Lane>,
-    /// The steps, in the order of the trace.
+    /// The events in the lanes and the dividers across them, in trace order.
     pub steps: Vec<Step>,
     pub arrows: Vec<Arrow>,
     pub headings: Vec<Heading>,
     pub bands: Vec<Band>,
     pub notes: Vec<StoryNote>,
-    /// Whether it leaves out repeated requests that led to nothing.
+    /// Whether the diagram omits retried requests that had no effect.
     pub omits_retries: bool,
-    /// Whether it is a [brief](Outline::is_brief) outline.
+    /// Whether the diagram is a [brief](Outline::is_brief) summary of the key events, with flatter arrows and no
+    /// idle-time markers.
     pub is_brief: bool,
 }
 
-/// The lane of a client, of a node, or of several nodes that answer alike.
+/// The lane of a client, a node, or several nodes that respond in the same way.
 #[derive(Debug)]
 pub(crate) struct Lane {
-    /// Its nodes; empty for a client.
+    /// The nodes in the lane. Empty for a client lane.
     pub nodes: NodeSet,
     pub name: String,
-    /// Its votes, unless all voters have one.
+    /// A label with the lane's votes. Empty if votes are not weighted.
     pub votes: String,
-    /// Whether it is the lane of an asker that competes with one on the other side of the voters.
+    /// Whether this proposer's or client's lane is drawn after the voters' lanes, so that competing requesters are
+    /// on opposite sides.
     pub is_opposite: bool,
 }
 
-/// Something that happens on a lane, or a divider across all lanes.
+/// An event in one lane, or a divider across all lanes.
 #[derive(Debug, Default)]
 pub(crate) struct Step {
     pub lane: usize,
-    /// Its first record, its event and its time.
+    /// The index of the step's first trace record.
     pub record: usize,
     pub event: u32,
     pub at: Time,
     pub order: Order,
-    /// Whether everything before it is settled, so that an exchange can begin here.
+    /// Whether all earlier exchanges have finished, so that a new exchange can begin here.
     pub is_quiet: bool,
-    /// Whether its node finds that it cannot go on without an outcome that it does not know.
+    /// Whether the node is blocked at this step, waiting for an outcome that it does not know.
     pub is_blocked: bool,
-    /// The arrows that end here.
+    /// The indices in the diagram's `arrows` of the messages that end at this step.
     pub inbound: Vec<usize>,
     /// Whether an arrow begins here.
     pub sends: bool,
-    /// The mark where arrows end, and the mark of the node's own vote where they begin.
+    /// The symbol, such as a vote or a refusal, that is drawn in the lane where incoming arrows end. Outgoing
+    /// arrows start at `own_vote`.
     pub mark: Option<Mark>,
     pub own_vote: Option<Mark>,
-    /// A few words beside the lane.
+    /// A short note beside the lane.
     pub note: Option<Note>,
-    /// The label of the message that it sends outside any round, and the receiver's lane.
+    /// The label of a message that this step sends outside any round, and the receiver's lane.
     pub label: Option<(Note, usize)>,
-    /// The heading of the round that begins here.
+    /// The index in the diagram's `headings` of the voting round that begins at this step, if any.
     pub heading: Option<usize>,
     pub divider: Option<Divider>,
-    /// Its logical clock.
+    /// The formatted logical clock.
     pub clock: String,
 }
 
-/// The steps that a step is drawn after, besides the senders of its messages.
+/// Which earlier steps a step must be drawn after, in addition to the senders of its incoming messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Order {
-    /// All earlier ones. All later ones are drawn after it, so timeouts, requests and faults keep their real order.
+    /// The step is drawn after all earlier steps in every lane and before all later steps, so that timeouts,
+    /// requests and faults keep their real order.
     #[default]
     All,
-    /// The earlier ones on its lane.
+    /// After the earlier steps in the same lane.
     Lane,
-    /// None: it is the end of a message that changes nothing.
+    /// No constraint. Used for the end of a message that has no effect.
     Free,
 }
 
-/// A line across all lanes. Its step has the text as a note.
+/// A line across all lanes. Its text is stored in the step's note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Divider {
     /// Idle time or repeated rounds are cut out.
@@ -174,7 +179,7 @@ pub(crate) enum Divider {
     Fault,
     /// A property is violated.
     Violation,
-    /// The writer's note with this index, which has the text.
+    /// Space for an author's note, given by its index in the diagram's `notes`.
     Note(usize),
 }
 
@@ -193,28 +198,28 @@ pub(crate) enum Colour {
     Bad,
 }
 
-/// A mark on a lane, with a few words in it.
+/// A marker with a short label in a lane.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
     pub kind: MarkKind,
     pub note: Note,
-    /// The event whose rules explain it.
+    /// The number of the simulation event whose protocol rules explain this response, or 0 if there is none.
     pub event: u32,
 }
 
-/// What a mark stands for.
+/// The meaning of a lane mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MarkKind {
-    /// A yes that was counted.
+    /// A yes vote that was counted.
     Counted,
-    /// A yes that was not counted: it was late, lost or for an earlier entry, or it is still in flight.
+    /// A yes vote that was not counted, because it was late, lost or for an earlier entry, or is still in flight.
     Uncounted,
     Refusal,
-    /// A reaction that is not a vote.
+    /// A response that is not a vote.
     Plain,
-    /// A message that met a crashed node.
+    /// A message whose receiver had crashed.
     Down,
-    /// A message that stops short of the lane. It comes from an earlier lane if the flag is set.
+    /// A lost message, whose arrow stops before the lane. The flag is set if it comes from an earlier lane.
     Stopped(bool),
     /// The start of a crash or pause, with the index of a crash in the plan.
     Fault(Option<usize>),
@@ -223,16 +228,16 @@ pub(crate) enum MarkKind {
 /// A message between two lanes.
 #[derive(Debug)]
 pub(crate) struct Arrow {
-    /// The step that sends it.
+    /// The index of the diagram step at which the message is sent.
     pub from: usize,
-    /// The receiver's lane, and the step there unless the message is in flight.
+    /// The receiver's lane. `to_step` is `None` while the message is in flight.
     pub lane: usize,
     pub to: Option<usize>,
     pub colour: Colour,
     pub style: ArrowStyle,
-    /// The record of its sending; `None` for a client's request or reply.
+    /// The index of the send record, or `None` for a client request or reply.
     pub sent: Option<usize>,
-    /// The heading of its round.
+    /// The index of the heading of the message's round.
     pub heading: Option<usize>,
 }
 
@@ -240,7 +245,7 @@ pub(crate) struct Arrow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ArrowStyle {
     Request,
-    /// A reply, or a vote among all nodes, that matters.
+    /// A reply or broadcast vote that has an effect.
     Reply,
     /// A message that was lost or not counted.
     Faint,
@@ -254,48 +259,49 @@ pub(crate) struct Heading {
     /// The record with which the round begins.
     pub start: usize,
     pub title: String,
-    /// Its tally in words, or why it has none.
+    /// A description of the round's tally, or of why it has none.
     pub summary: String,
     pub tally: Option<HeadingTally>,
     pub hue: u8,
-    /// Its first and its last step.
+    /// The indices of the round's first and last steps.
     pub steps: (usize, usize),
-    /// The time at which its tally ends.
+    /// The time at which the round's tally ends.
     pub until: Option<Time>,
-    /// The first and the last lane that it involves.
+    /// The first and last lanes involved in the round.
     pub lanes: (usize, usize),
-    /// Whether it stands on the far side of the lanes.
+    /// Whether the heading is drawn after the last lane instead of before the first, to keep it apart from a
+    /// competing round's heading.
     pub is_opposite: bool,
-    /// Whether its requests get replies, which take a second hop.
+    /// Whether the round's requests get replies, which take a second hop.
     pub has_replies: bool,
-    /// The whole round in sentences.
+    /// A full description of the round for screen readers.
     pub spoken: String,
 }
 
-/// The votes bar of a heading.
+/// The vote count that is drawn as a bar in the heading of a voting round.
 #[derive(Debug)]
 pub(crate) struct HeadingTally {
     pub result: RoundResult,
     pub yes: NodeSet,
-    /// The votes of each voter, those that were counted first.
+    /// The weight of each voter, starting with those whose yes votes were counted.
     pub shares: Vec<u32>,
     pub votes: u32,
     pub needed: u32,
 }
 
-/// A time in which a node leads, is down or is paused.
+/// A band along a lane that shows when a node is the leader, down or paused.
 #[derive(Debug)]
 pub(crate) struct Band {
     pub lane: usize,
-    /// The steps at its ends; `None` beyond the diagram.
+    /// The step at which the band starts. Either end is `None` if it lies outside the diagram.
     pub from: Option<usize>,
     pub until: Option<usize>,
-    /// The hue of the epoch that it leads; `None` if it is down or paused.
+    /// The hue of the leader's epoch, or `None` if the node is down or paused.
     pub hue: Option<u8>,
 }
 
 impl Step {
-    /// The words beside its lane: its note and its clock.
+    /// Returns the text beside the lane, which consists of the step's note and clock.
     pub(crate) fn text(&self) -> Option<String> {
         let note = self.note.as_ref().map_or("", |note| &note.text);
         self.has_text().then(|| format!("{note} {}", self.clock).trim().to_owned())
@@ -305,19 +311,19 @@ impl Step {
         self.note.is_some() || !self.clock.is_empty()
     }
 
-    /// Whether a row can begin here without splitting an exchange of messages.
+    /// Returns whether the diagram can wrap to a new row at this step without splitting an exchange of messages.
     pub(crate) fn begins_something(&self) -> bool {
         self.heading.is_some() || self.order == Order::All
     }
 }
 
 impl Diagram {
-    /// The diagram of a part of a run, whose rounds were read from somewhat earlier on.
+    /// Builds the diagram for part of a run. `rounds` must have been read from a somewhat earlier starting point.
     pub(crate) fn of(words: &super::scene::wording::Wording, rounds: &Rounds, scope: &Scope) -> Self {
         steps::Builder::new(words, rounds, scope).build()
     }
 
-    /// The step at which the exchange begins that leads to the end of the diagram.
+    /// Returns the step at which the diagram's final exchange of messages begins.
     pub(crate) fn exchange(&self) -> usize {
         let last_round =
             self.headings.iter().rev().find(|heading| heading.tally.is_some()).or(self.headings.last());

@@ -1,4 +1,4 @@
-//! The main events of a run, for a figure in which they are too far apart for one [excerpt](super::excerpts).
+//! Selects the main events of a run for a figure, if they are too far apart to fit in one [excerpt](super::excerpts).
 
 use super::steps::BLOCKING_RULE;
 use super::window::event_start;
@@ -8,21 +8,21 @@ use crate::rounds::{Message, Part, Rounds};
 use crate::sim::{Cluster, Kind, Sieve};
 use std::ops::Range;
 
-/// What a diagram keeps, besides faults, roles, violations and the writer's notes.
+/// The events that a condensed diagram keeps in addition to faults, roles, violations and the author's notes.
 #[derive(Clone)]
 pub(crate) struct Outline {
     pub records: Range<usize>,
-    /// The record before which nothing is omitted.
+    /// The trace record index up to which the diagram shows everything. From there on, it shows only the key events.
     pub complete_until: usize,
-    /// The records in which the later messages are sent, and the later events that keep their words.
+    /// The send records of the messages to keep after `complete_until`.
     pub messages: Vec<usize>,
     pub events: Vec<u32>,
-    /// Whether it saves room by not marking idle time, and with flatter arrows.
+    /// Whether to save space by omitting idle-time markers and drawing flatter arrows.
     pub is_brief: bool,
 }
 
 impl Outline {
-    /// Everything until nodes are blocked for the rest of the run, without their futile inquiries.
+    /// Outlines a run up to the point at which nodes block permanently, omitting their unsuccessful inquiries.
     pub(crate) fn of_blocking(run: &dyn Cluster, records: &Range<usize>) -> Option<Self> {
         let (trace, mut blocked) = (run.trace(), Vec::new());
         let rule = run.spec().rules.iter().position(|rule| rule.name == BLOCKING_RULE)? as u8;
@@ -45,8 +45,8 @@ impl Outline {
         })
     }
 
-    /// The request that a step answers, the last one before it from a rival with another epoch (such as a token), and
-    /// the grants of both epochs.
+    /// Outlines a conflict between two requests with different epochs (such as lock tokens). It keeps the request
+    /// that `answer` responds to, the last earlier request from a competitor, and the grants of both epochs.
     pub(crate) fn of_rivals(
         diagram: &Diagram,
         run: &dyn Cluster,
@@ -81,7 +81,7 @@ impl Outline {
         })
     }
 
-    /// Adds what a writer's note is about.
+    /// Extends the outline to include the time or message that an author's note refers to.
     pub(crate) fn add_note(&mut self, run: &dyn Cluster, all: &Rounds, note: NotePlace) {
         let record = note.record(run.trace());
         // A reply is only drawn if its request is within the records.
@@ -91,7 +91,8 @@ impl Outline {
         self.messages.extend(note.sent);
     }
 
-    /// The same for more room: with the request of each reply, and the words at both ends of each message.
+    /// Returns a more detailed outline, which adds the request for each reply and the labels at both ends of each
+    /// message.
     pub(crate) fn detailed(&self, run: &dyn Cluster, all: &Rounds) -> Self {
         let mut own = Self { is_brief: false, ..self.clone() };
         for message in all.messages.iter().filter(|message| self.messages.contains(&message.sent)) {

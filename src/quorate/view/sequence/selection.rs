@@ -9,7 +9,8 @@ fn names(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|name| !name.is_empty())
 }
 
-/// A sentence about the first name in a list of messages that the protocol does not have. Case does not matter.
+/// Returns an error message for the first name in a comma-separated list that is not one of the protocol's
+/// messages. Names are case-insensitive.
 #[must_use]
 pub fn unknown_kind(spec: &Spec, list: &str, lang: Lang) -> Option<String> {
     let name =
@@ -23,11 +24,11 @@ pub fn unknown_kind(spec: &Spec, list: &str, lang: Lang) -> Option<String> {
     ))
 }
 
-/// The rounds and messages that are drawn, by their indices.
+/// Flags that say which rounds and messages are drawn, by index.
 pub(super) struct Selection {
     pub rounds: Vec<bool>,
     pub messages: Vec<bool>,
-    /// The reply to each request; of several, the one that was counted.
+    /// The index of the reply to each request. If there are several replies, the counted reply is preferred.
     pub replies: Vec<Option<usize>>,
 }
 
@@ -42,7 +43,7 @@ impl Selection {
         let is_hidden = |message: &Message| hidden.get(usize::from(message.fact.code)) == Some(&true);
         let is_won =
             |round: usize| all.rounds[round].tally().is_some_and(|tally| tally.result == RoundResult::Won);
-        // A learner matters only if it finds out what the asker does not.
+        // A learner is only relevant if it learns a decision that the requester does not.
         let decides = |message: &Message| {
             let event = message.end.map_or(&[][..], |end| trace.event(trace.event_of(end)));
             event.iter().any(|record| record.kind == Kind::Decide) && !message.round.is_some_and(is_won)
@@ -89,8 +90,8 @@ impl Selection {
         Self { messages: messages.collect(), rounds, replies }
     }
 
-    /// Omits each repeated request, with its reply, that adds nothing to a vote which is already on its way. Returns whether
-    /// there are any.
+    /// Omits each resent request and its reply if the vote for the original request is already in flight. Returns
+    /// whether anything was omitted.
     pub(super) fn omit_resent(&mut self, run: &dyn Cluster, all: &Rounds, scope: &Scope) -> bool {
         let (mut votes, mut has_any) = (Vec::<(&Message, &Message)>::new(), false);
         for (place, own) in all.messages.iter().enumerate().filter(|(_, own)| own.part == Part::Request) {

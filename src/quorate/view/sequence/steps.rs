@@ -13,21 +13,23 @@ use crate::view::names;
 use crate::view::scene::wording::Wording;
 use std::collections::BTreeMap;
 
-/// The shortest idle time that is cut out, and the same as a multiple of the usual message delay.
+/// The minimum idle time to omit from the diagram, as a duration and as a multiple of the median message delay. The
+/// larger value applies.
 const IDLE_MIN: (Span, u64) = (Span::ms(25), 4);
-/// The rule by which a participant of any commit protocol keeps waiting for the outcome.
+/// The name of the protocol rule that fires when a participant in an atomic commit protocol keeps waiting for the
+/// outcome.
 pub(super) const BLOCKING_RULE: &str = "InDoubt";
 
-/// Something that the diagram shows. Those of one record are drawn in this order.
+/// An item to add to the diagram. Items for the same record are drawn in the order of these variants.
 #[derive(Clone, Copy)]
 pub(super) enum Happening {
-    /// The end of a fold, by its index.
+    /// The end of a collapsed range of repeated rounds, given by its index in `folds`.
     Fold(usize),
-    /// A client's request arrives; it was sent in this record.
+    /// A client request arrives. Contains the index of the record in which it was sent.
     Asked(usize),
     /// A message arrives or is lost.
     Ends(usize),
-    /// The tally of a node in a round ends.
+    /// A node finishes counting the votes of a round.
     Closes(usize, NodeId),
     /// Any other record.
     Record,
@@ -35,7 +37,7 @@ pub(super) enum Happening {
     Sent(usize),
     /// A violation, by its index.
     Violation(usize),
-    /// A writer's note, by its index.
+    /// An author's note, by index.
     Note(usize),
 }
 
@@ -52,30 +54,33 @@ pub(super) struct Builder<'a> {
     folds: Vec<Fold>,
     /// The last step on each lane.
     pub last: Vec<Option<usize>>,
-    /// The time of the last step, and the shortest idle time that is cut.
     now: Time,
     idle: Span,
-    /// For each message, its arrow, the step at which it ends, and the voters that it stands for on a merged lane.
+    /// For each message in `rounds`, the index of its arrow in the diagram, if it is drawn. `arrival_steps` and
+    /// `merged_receivers` are also indexed by message.
     pub arrows: Vec<Option<usize>>,
     pub arrivals: Vec<Option<usize>>,
     pub alike: Vec<NodeSet>,
-    /// For each round, its heading.
+    /// For each voting round, the index of its heading in the diagram, if it is drawn.
     pub headings: Vec<Option<usize>>,
-    /// The arrows that end at a later record: votes that are counted there, and the replies of all nodes to a client.
+    /// The arrows that end at a later record, keyed by that record. These are votes that are counted there, and all
+    /// nodes' replies to a client.
     pub waiting: BTreeMap<usize, Vec<usize>>,
-    /// The step that several messages of a round share, by round, lane and kind of mark.
+    /// The diagram steps at which several arrows of one round end together. The key packs the round, the lane and
+    /// the outcome, and the value is the step's index.
     pub shared: BTreeMap<u64, usize>,
-    /// The arrows of the clients' requests, by their records.
+    /// The arrow of each client request, keyed by record index.
     pub calls: BTreeMap<usize, usize>,
     /// The requests that have no reply yet, each with the steps of the nodes that have executed it.
     pub pending: Vec<(RequestId, Vec<usize>)>,
-    /// The number of open rounds, and whether the last one to end was not won.
+    /// The number of rounds that are still collecting votes.
     open: usize,
     has_failed: bool,
-    /// The nodes that are down or paused, and each node's role.
+    /// The nodes that are down or paused.
     pub stopped: NodeSet,
     pub roles: Vec<Option<(u8, bool)>>,
-    /// The event in which a node handles its own request, and the step with the mark of its vote.
+    /// The event number at which a node handles a request that it sent to itself, and the index of the diagram step
+    /// that shows its vote.
     pub own_event: Option<(u32, usize)>,
 }
 
@@ -179,7 +184,7 @@ impl<'a> Builder<'a> {
         for (place, round) in
             self.all.rounds.iter().enumerate().filter(|(place, _)| self.selection.rounds[*place])
         {
-            // A heading stands where the first request is sent, which may be long after the rule that opens its round.
+            // Place the heading at the first request, which may be sent long after the rule that opens the round.
             let requests = round.messages.iter().filter(|message| self.selection.messages[**message]);
             let requests = requests
                 .map(|message| &self.all.messages[*message])
@@ -255,7 +260,7 @@ impl<'a> Builder<'a> {
         self.folds.iter().any(|fold| fold.records.contains(&record))
     }
 
-    /// Adds a step, after a divider if the run was idle for long.
+    /// Adds a step and returns its index. Inserts a divider first if the run has been idle for a long time.
     pub(super) fn push(&mut self, lane: usize, record: usize, order: Order) -> usize {
         let (at, event) = (self.trace.records()[record].at(), self.trace.event_of(record));
         let is_after_cut = self.out.steps.last().is_some_and(|last| last.divider == Some(Divider::Cut))
@@ -278,7 +283,7 @@ impl<'a> Builder<'a> {
         let colour = if divider == Divider::Cut { Colour::Hue(0) } else { Colour::Bad };
         let (note, divider) = (Some(Note { text, colour }), Some(divider));
         self.out.steps.push(Step { record, event, at, note, divider, ..Step::default() });
-        // Nothing continues a step across a divider.
+        // A later event cannot extend a step from before the divider.
         self.last
             .iter_mut()
             .for_each(|last| *last = last.filter(|last| self.out.steps[*last].event == event));
@@ -292,12 +297,13 @@ impl<'a> Builder<'a> {
         self.out.steps.push(Step { record, event, at, divider, order: Order::Free, ..Step::default() });
     }
 
-    /// The step of an event on a lane, if it has one.
+    /// Returns the last step in a lane if it belongs to `event`.
     pub(super) fn step_of(&self, lane: usize, event: u32) -> Option<usize> {
         self.last[lane].filter(|last| self.out.steps[*last].event == event)
     }
 
-    /// The step on a lane for a record. The end of a disk write and a message to oneself continue the step before.
+    /// Returns the step for a record in a lane, creating it if necessary. A completed disk write or a node's
+    /// message to itself extends the previous step.
     pub(super) fn step(&mut self, lane: usize, record: usize) -> usize {
         let event = self.trace.event_of(record);
         if let Some(step) = self.step_of(lane, event) {
@@ -322,7 +328,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds words to a step: inside its mark if that is from the same event, and otherwise beside its lane.
+    /// Appends text to the note beside a step, unless the note already contains it.
     pub(super) fn note(&mut self, step: usize, text: String, colour: Colour) {
         let (step, comma) = (&mut self.out.steps[step], self.words.lang.marks().comma);
         match &mut step.note {
@@ -362,7 +368,7 @@ impl<'a> Builder<'a> {
                     (false, true) => said!(lang, "the partition heals"),
                     (false, false) => said!(lang, "{fault} ends", fault),
                 };
-                // One line stands for all links that fail together.
+                // Use one divider for all links that fail at the same time.
                 let is_again = |last: &Step| last.divider == Some(Divider::Fault) && last.at == record.at();
                 match self
                     .out
@@ -385,7 +391,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Whether the marks on the lanes show a fault, so that it needs no divider.
+    /// Returns whether a fault is already visible from the crash, pause or lost-message symbols in the lanes, so
+    /// that it needs no divider.
     fn is_shown_by_marks(&self, fault: &FaultSpec) -> bool {
         let FaultType::Cut { from, .. } = fault.kind else {
             return fault.kind.halts_node() || fault.kind.is_pause();
@@ -405,7 +412,7 @@ impl<'a> Builder<'a> {
         let is_own = self.own_event.filter(|(own, _)| *own == event).map(|(_, step)| step);
         let is_message = cause.kind == Kind::Arrive && cause.peer != node;
         let known = self.step_of(lane, event);
-        // What a hidden message causes is hidden with it.
+        // The effects of a hidden message are hidden too.
         if is_own.is_none()
             && known.is_none()
             && (is_message || self.is_folded(place) || self.lanes.is_merged(lane))

@@ -1,4 +1,5 @@
-//! The times in a figure's diagram. It is not to scale, so without them a control could change nothing that is visible.
+//! Adds time labels to a figure's sequence diagram. The diagram is not to scale, so without them a control that
+//! changes timing might have no visible effect.
 
 use super::{ArrowStyle, Colour, Diagram, Divider, Mark, MarkKind, Note, Order};
 use crate::model::{Lang, Span, Time, said};
@@ -19,7 +20,7 @@ impl Diagram {
             if let Some(mark) =
                 step.mark.as_mut().filter(|mark| matches!(mark.kind, MarkKind::Fault(Some(_))))
             {
-                // The time goes where it does not lengthen the diagram.
+                // Put the time where it does not make the diagram longer.
                 match is_upright || step.note.is_some() {
                     true => mark.note.text = timed(&mark.note.text),
                     false => step.note = Some(Note { text: format!("{time} ms"), colour: Colour::Bad }),
@@ -44,7 +45,7 @@ impl Diagram {
             } else if is_manual || recovers || step.divider == Some(Divider::Fault) {
                 note.text = timed(&note.text);
             }
-            // On the lane, it leaves room for the words about what the node does next.
+            // Moving the note onto the lane leaves room for a note about the node's next action.
             if recovers && !is_upright && !self.is_brief && step.mark.is_none() {
                 step.mark =
                     step.note.take().map(|note| Mark { kind: MarkKind::Plain, note, event: step.event });
@@ -52,7 +53,7 @@ impl Diagram {
         }
     }
 
-    /// Adds its round-trip time to each vote, and draws the votes in their real order.
+    /// Labels each vote with its round-trip time, and draws the votes in their real order.
     pub(crate) fn add_round_trips(&mut self, run: &dyn Cluster, rounds: &Rounds, lang: Lang) {
         let at = |record: usize| run.trace().records()[record].at();
         for arrow in self.arrows.iter().filter(|arrow| arrow.style == ArrowStyle::Request) {

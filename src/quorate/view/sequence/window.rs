@@ -1,20 +1,21 @@
-//! Limits a diagram of a long run to a part of its trace. Parts are measured in requests, because replies and heartbeats
-//! can be many times as numerous.
+//! Splits the trace of a long run into pages for the sequence diagram. Pages are measured in requests, because
+//! replies and heartbeats can far outnumber them.
 
 use crate::model::Tone;
 use crate::rounds::Rounds;
 use crate::sim::{Cluster, Kind, Sieve};
 use std::ops::Range;
 
-/// The smallest number of requests in a page.
+/// The minimum number of requests per page.
 const PAGE_MIN: usize = 400;
 
-/// Whether a diagram can show all heartbeats. A script does not say which ones matter, and its mistake may be to ignore one.
+/// Returns whether the diagram may show all heartbeats. This is true for scripts, which do not declare which
+/// heartbeats matter and may wrongly ignore one.
 pub(crate) fn shows_heartbeats(run: &dyn Cluster) -> bool {
     run.spec().id == crate::script::ID
 }
 
-/// A sieve for the requests of nodes and clients.
+/// Returns a filter that matches requests from nodes and clients.
 fn requests(run: &dyn Cluster) -> Sieve {
     let spec = run.spec();
     let is_grant =
@@ -37,7 +38,7 @@ pub(crate) fn event_start(run: &dyn Cluster, record: usize) -> usize {
     run.trace().records_until(run.trace().event_of(record).saturating_sub(1))
 }
 
-/// The record some pages before another, or 0 if there are no earlier requests.
+/// Returns the record index `pages` pages before `from`, or 0 if there are too few earlier requests.
 pub(crate) fn back(run: &dyn Cluster, from: usize, pages: f64) -> usize {
     let mut left = (page(run) as f64 * pages) as usize;
     let found = run.trace().last(0..from, &requests(run), &mut |_, _| {
@@ -47,7 +48,7 @@ pub(crate) fn back(run: &dyn Cluster, from: usize, pages: f64) -> usize {
     found.map_or(0, |record| event_start(run, record))
 }
 
-/// The record some pages after another; `None` if there are not that many before `end`.
+/// Returns the record index `pages` pages after `from`, or `None` if there are too few requests before `end`.
 pub(crate) fn forward(run: &dyn Cluster, from: usize, pages: f64, end: usize) -> Option<usize> {
     let mut left = (page(run) as f64 * pages) as usize;
     let found = run.trace().first(from..end, &requests(run), &mut |_, _| {
@@ -62,12 +63,14 @@ pub(crate) fn has_earlier(run: &dyn Cluster, record: usize) -> bool {
     run.trace().last(0..record, &requests(run), &mut |_, _| true).is_some()
 }
 
-/// The rounds that reach into some records. Reading begins earlier, to find those that are under way.
+/// Returns the rounds that overlap a range of records. It starts reading earlier to find rounds that are already in
+/// progress.
 pub(crate) fn rounds(run: &dyn Cluster, records: &Range<usize>) -> Rounds {
     Rounds::of(run, back(run, records.start, 0.5)..records.end)
 }
 
-/// The same for a diagram. Logical clocks never count heartbeats, so a diagram with clocks omits them.
+/// Like `rounds_in_range`, but includes heartbeats if the diagram shows them. Logical clocks never count
+/// heartbeats, so a diagram with clocks omits them.
 pub(crate) fn drawn(run: &dyn Cluster, records: &Range<usize>, has_clocks: bool) -> Rounds {
     match shows_heartbeats(run) && !has_clocks {
         true => Rounds::with_heartbeats(run, back(run, records.start, 0.5)..records.end),

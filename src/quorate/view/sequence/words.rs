@@ -1,4 +1,4 @@
-//! The texts of a sequence diagram.
+//! Formats the headings, labels and notes of a sequence diagram.
 
 use crate::model::picture::Body;
 use crate::model::{
@@ -11,7 +11,8 @@ use crate::view::scene::wording::{NOTHING, Wording};
 pub(crate) struct Texts<'a> {
     words: &'a Wording<'a>,
     all: &'a Rounds,
-    /// Whether two rounds replicate entries with the same index, so that a value alone does not name an entry.
+    /// Whether to show log indices. They are needed if two rounds replicate entries at the same index, because a
+    /// value alone then does not identify an entry.
     shows_indices: bool,
 }
 
@@ -33,7 +34,7 @@ impl<'a> Texts<'a> {
         fact.map(|(kind, word)| self.words.arg(Arg::Packed(kind, word)))
     }
 
-    /// A fact of a round's request, or else of the rule that opened it.
+    /// Looks up a named argument in a round's request, falling back to the rule that opened the round.
     fn fact(&self, round: &Round, name: &str) -> Option<(ArgKind, u32)> {
         let spec = self.words.spec;
         let asked = round.request.and_then(|request| message_fact(spec, request, name));
@@ -47,7 +48,7 @@ impl<'a> Texts<'a> {
         let request = number("client").zip(number("seq")).and_then(|(client, seq)| {
             run.history().place(RequestId { client: ClientId(client.checked_sub(1)? as u16), seq })
         });
-        // A service that uses a log numbers its own requests, which are not those of the run's clients.
+        // A service built on a log numbers its own requests, independently of the run's clients.
         let has_own_requests = self.words.layout.groups.iter().any(|group| group.body == Body::Client);
         let operation = request.and_then(|place| run.history().operations().get(place as usize));
         let asked = operation.filter(|own| !has_own_requests && !matches!(own.command.op, Op::Pair { .. }));
@@ -57,7 +58,8 @@ impl<'a> Texts<'a> {
         asked.or_else(|| self.arg(self.fact(round, "value"))).or_else(logged)
     }
 
-    /// The entry that a node loses at an index in a record, if only one other entry has ever had that index.
+    /// Labels the entry that a node loses at `index`. Includes its value only if exactly one other entry has ever
+    /// had that index.
     fn lost_entry(&self, index: u32, place: usize, successor: Option<String>) -> String {
         let earlier =
             self.all.rounds.iter().filter(|round| round.index == Some(index) && round.start < place);
@@ -116,7 +118,7 @@ impl<'a> Texts<'a> {
         self.arg(value.map(|((_, kind), word)| (*kind, word))).or_else(nil)
     }
 
-    /// The different values that the votes of a round are for.
+    /// Returns the distinct values that a round's votes support.
     fn values(&self, round: &Round) -> Vec<String> {
         let (mut facts, mut values): (Vec<Fact>, _) = (Vec::new(), Vec::new());
         for vote in round.messages.iter().map(|message| &self.all.messages[*message]) {
@@ -128,7 +130,7 @@ impl<'a> Texts<'a> {
         values
     }
 
-    /// The value of a vote, if the heading of its round does not tell it.
+    /// Returns a label with a vote's value, unless the round's heading already makes the value clear.
     pub(super) fn vote(&self, round: &Round, vote: &Message) -> Option<String> {
         let is_nil = self.words.spec.messages.get(usize::from(vote.fact.code))?.tone == Tone::No;
         let differs = |message: &usize| self.all.messages[*message].fact != vote.fact;
@@ -177,7 +179,7 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// A round in sentences.
+    /// Describes a round in full sentences, for screen readers.
     pub(super) fn spoken(&self, round: &Round, title: &str) -> String {
         let (words, lang) = (self.words, self.words.lang);
         let few = |nodes: NodeSet| match nodes.len() {
@@ -244,7 +246,7 @@ impl<'a> Texts<'a> {
         if self.is_lie(message) { said!(self.words.lang, "lie: {label}", label) } else { label }
     }
 
-    /// The label of a request that is not what the heading of its round says.
+    /// Returns a request's label if the request differs from the one in its round's heading.
     pub(super) fn difference(&self, round: &Round, request: &Message) -> Option<String> {
         let name = self.words.spec.messages.get(usize::from(request.fact.code))?.name;
         let differs = match round.kind {
@@ -256,7 +258,7 @@ impl<'a> Texts<'a> {
         (differs || self.is_lie(request)).then(|| self.label(request))
     }
 
-    /// What a reply acknowledges, if that is less than the entry of its round.
+    /// Labels a reply that acknowledges an earlier entry than the one that its round replicates.
     pub(super) fn acknowledged(&self, round: &Round, reply: &Message) -> String {
         let names = round.kind.and_then(|kind| kind.log).map_or(&[][..], |log| log.index);
         let index = names.iter().find_map(|name| message_fact(self.words.spec, reply.fact, name));
@@ -264,7 +266,7 @@ impl<'a> Texts<'a> {
         entry.map(|entry| said!(self.words.lang, "stores {entry}", entry)).unwrap_or_default()
     }
 
-    /// Adds the number of nodes that a mark stands for, if there are several.
+    /// Prefixes a mark's text with the number of nodes that it represents, if there are several.
     pub(super) fn counted(&self, text: String, nodes: NodeSet) -> String {
         match nodes.len() {
             0 | 1 => text,
@@ -273,7 +275,7 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// What a client asks of a node that stands for it.
+    /// Labels a client's request at the node that represents the client, such as a proposer.
     pub(super) fn wish(&self, op: Op) -> String {
         match op.value().filter(|_| self.words.layout.chosen.is_some()) {
             Some(value) => said!(self.words.lang, "wants {value}", value = self.words.value(value)),
@@ -281,7 +283,7 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// Whether an event has a rule with a note.
+    /// Returns whether any protocol rule that fired in `event` defines a short note for the sequence diagram.
     pub(super) fn has_note(&self, event: u32) -> bool {
         let (spec, records) = (self.words.spec, self.words.run.trace().event(event));
         records
@@ -290,13 +292,14 @@ impl<'a> Texts<'a> {
             .any(|rule| spec.note(spec.rules[usize::from(rule.code)].name).is_some())
     }
 
-    /// The note for the rule in a record.
+    /// Formats the short note that the sequence diagram shows when `node` applies a protocol rule. `place` is the
+    /// index of the rule's trace record.
     pub(crate) fn note(&self, node: NodeId, rule: Fact, place: usize) -> Option<String> {
         let (spec, trace) = (self.words.spec, self.words.run.trace());
         let note = spec.note(spec.rules.get(usize::from(rule.code))?.name)?;
         let cause = trace.sending(&trace.event(trace.event_of(place))[0]);
         let message = cause.and_then(|sent| Some((sent.node, sent.sends()?)));
-        // An index is one of the log of the node that asks.
+        // Log indices refer to the requester's log.
         let is_asked = |(_, fact): &(NodeId, Fact)| spec.messages[usize::from(fact.code)].tone == Tone::Plain;
         let owner = message.filter(is_asked).map_or(node, |(sender, _)| sender);
         let epoch = message.map_or(self.words.run.inspect(node).epoch, |(_, fact)| fact.args[0]);

@@ -1,4 +1,4 @@
-//! Checks of complete histories.
+//! Checks a complete history for linearizability.
 
 mod threads;
 
@@ -13,22 +13,22 @@ use super::why::Why;
 use super::{Call, Datum, Doing, Model, Object};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The result of a check, with its cost.
+/// The result of a linearizability check, with the amount of work that it took.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {
-    /// The verdict.
+    /// Whether the history is linearizable.
     pub verdict: Verdict,
-    /// The number of keys; those that form one object count once.
+    /// The number of keys. Keys that form one object count as one.
     pub keys: u32,
-    /// The number of configurations explored.
+    /// The number of search states that the linearizability check explored.
     pub configurations: u64,
     /// The resource that ran out, if the verdict is [`Verdict::Undecided`].
     pub limit: Option<Limit>,
-    /// The operations that are undecided, if the verdict is [`Verdict::Undecided`].
+    /// The inconclusive ranges of the history, if the verdict is [`Verdict::Undecided`].
     pub doubts: Vec<Doubt>,
 }
 
-/// Checks a complete history.
+/// Checks whether a complete history of operations on `object` is linearizable, within `budget`.
 ///
 /// ```
 /// use quorate_lab::check::linear::{Answer, Budget, Call, Datum, Doing, Model, Object, Verdict, check};
@@ -57,8 +57,8 @@ pub fn check(object: &Object, calls: &[Call], budget: Budget) -> Checked {
 }
 
 impl Lineariser {
-    /// The verdict by a search of the whole history so far. It may find one when [`Lineariser::so_far`]
-    /// is [`SoFar::Undecided`](super::SoFar::Undecided).
+    /// Searches the whole history so far. This may reach a verdict even if [`Lineariser::so_far`] is
+    /// [`SoFar::Undecided`](super::SoFar::Undecided).
     #[must_use]
     pub fn settle(&self, budget: Budget) -> Verdict {
         let kept: Vec<u32> =
@@ -84,43 +84,45 @@ impl Lineariser {
     }
 }
 
-/// A check that runs in slices.
+/// A linearizability check of a complete history that can be paused and resumed.
 pub struct Checking {
     object: Object,
     calls: Vec<Call>,
     moments: Vec<u64>,
     keys: u32,
-    /// The operations on each object: a key, several keys that belong together, or a value of a set.
+    /// The operation indices for each independent object, which is a key, a group of keys that are written
+    /// together, or a set element.
     objects: Vec<Vec<u32>>,
-    /// The objects that are not finished, each with whether a search for its order ran out before.
+    /// The objects (keys or key groups) still to be checked, as indices into `ops_by_object`, each with whether an
+    /// earlier search of it exhausted its budget.
     open: VecDeque<(usize, bool)>,
-    /// The check of the next object, if it has begun.
+    /// The paused check of the first remaining object (key or key group), if that check has begun.
     under_way: Option<UnderWay>,
     budget: Budget,
     spent: Spent,
-    /// The part of `spent.looks` that went into [`Stretches`].
+    /// The number of operations examined by the fallback check ([`SegmentChecker`]), which has a separate budget.
     stretched: u64,
     orders: Vec<Vec<u32>>,
-    /// The objects without an order, each with what is known about the reason.
+    /// The objects that are not linearizable, each with what is known about the violation.
     broken: Vec<(usize, Why)>,
     failures: Vec<Failure>,
-    /// Of several objects without an order, the one that fails first, with the index of its failure. Only its
-    /// explanation is made as short as possible.
+    /// If several objects are not linearizable, the one that fails earliest, as (object index, hint, index in
+    /// `failures`). Only its explanation is minimised.
     first: Option<(usize, Why, usize)>,
     limit: Option<Limit>,
     doubts: Vec<Doubt>,
 }
 
-/// The check of one object.
+/// A paused linearizability check of one key, key group or set element.
 enum UnderWay {
-    /// The search for an order of all its operations.
+    /// The search for a linearization of all of the object's operations.
     Search(Search),
-    /// The search for a whole order reached this limit, so the history is checked stretch by stretch.
+    /// The search exceeded the given limit, so the history is being checked segment by segment.
     Stretches(Box<Stretches>, Limit),
 }
 
 impl Checking {
-    /// A check before its first slice.
+    /// Prepares a linearizability check of `calls` without starting it.
     #[must_use]
     pub fn new(object: &Object, calls: &[Call], budget: Budget) -> Self {
         let (calls, moments) = numbered(calls);
@@ -152,8 +154,8 @@ impl Checking {
         }
     }
 
-    /// A check whose result was found in another way: an order of each key that has one, and the failures of
-    /// the others. `limit` is the resource that ran out, if some key has neither.
+    /// Creates a check from results that were computed elsewhere: an order for each linearizable key, and a failure
+    /// for each other key. `exceeded_limit` is the resource that ran out, if some key has neither.
     #[must_use]
     pub fn decided(
         calls: &[Call],
@@ -165,7 +167,8 @@ impl Checking {
         Self { open: VecDeque::new(), orders, failures, limit, ..all }
     }
 
-    /// The failures of all objects that have no order, once the result is known. The verdict has the earliest.
+    /// Returns the violations of all non-linearizable objects, once the check has finished. The verdict contains
+    /// only the earliest.
     #[must_use]
     pub fn failures(&self) -> &[Failure] {
         &self.failures
@@ -204,20 +207,21 @@ impl Checking {
         explained(&mut self.object, &self.calls, &self.objects[broken], why, self.budget, shrinking)
     }
 
-    /// The moment at which a failure shows.
+    /// Returns the event number at which the failing operation returns.
     fn end(&self, failure: &Failure) -> Option<u64> {
         self.calls[failure.stuck as usize].returned.map(|(at, _)| at)
     }
 
-    /// The budget for the next search, after `looks` in total. Every object first gets a part of what is left, so that
-    /// none is undecided because of another. It is a small part, as a search that runs out begins again.
+    /// Returns the budget for the next search, given that `looks` operations have been examined in total. Each
+    /// object first gets only a share of the remaining budget, so that it cannot starve the others. The share is
+    /// small, because a search that exhausts it must start over.
     fn share(&self, looks: u64) -> u64 {
         let left = self.budget.looks.saturating_sub(looks - self.stretched);
         if self.open.is_empty() { left } else { left / (1 + self.open.len() as u64).max(8) }
     }
 
-    /// Continues with an object. `was_long`: a search for its order ran out before. Returns false if it is not
-    /// finished yet.
+    /// Starts or resumes the check of an object, and returns false if it paused. `is_retry` is whether an earlier
+    /// search of the object exhausted its budget.
     fn search(&mut self, object: usize, was_long: bool) -> bool {
         let places = &self.objects[object];
         let mut search = match self.under_way.take() {
@@ -262,7 +266,7 @@ impl Checking {
             Found::Exhausted | Found::Paused => {
                 let is_long = self.spent.looks > self.spent.budget.looks;
                 if is_long && !was_long {
-                    // The other objects may leave enough for a second search.
+                    // The other objects may leave enough budget for a second search.
                     self.open.push_back((object, true));
                     return true;
                 }
@@ -274,8 +278,8 @@ impl Checking {
         true
     }
 
-    /// Continues with the stretches of an object whose search was given up because of a limit. Returns false if
-    /// there are more.
+    /// Resumes the segment-by-segment check of an object whose search exceeded `limit`. Returns false if the check
+    /// paused.
     fn go_through(&mut self, mut stretches: Box<Stretches>, limit: Limit) -> bool {
         let left = (self.budget.looks / 4).saturating_sub(self.stretched);
         let looks =
@@ -318,8 +322,8 @@ impl Checking {
     }
 }
 
-/// The keys that form one object with another key, because calls concern both, and the key that
-/// stands for the object.
+/// Merges keys that are written together into one object, and maps each merged key to the key that represents its
+/// object.
 fn joined(calls: &[Call]) -> BTreeMap<u32, u32> {
     let mut joined: BTreeMap<u32, u32> = BTreeMap::new();
     for call in calls {
@@ -334,7 +338,7 @@ fn joined(calls: &[Call]) -> BTreeMap<u32, u32> {
     joined
 }
 
-/// The calls with the numbers of their events in place of their times, and the times of these events.
+/// Replaces the times in `calls` with event numbers, and also returns the time of each event.
 fn numbered(calls: &[Call]) -> (Vec<Call>, Vec<u64>) {
     let times: Vec<_> =
         calls.iter().map(|call| (call.process, call.called, call.returned.map(|(at, _)| at))).collect();
@@ -366,7 +370,7 @@ fn merged(calls: &[Call], orders: &[Vec<u32>]) -> (Vec<u32>, Vec<Option<u64>>) {
             timed.push((now, *place));
         }
     }
-    // A stable sort: those of one key stay in their order.
+    // The sort is stable, so operations on the same key keep their order.
     timed.sort_by_cached_key(|(at, _)| *at);
     (timed.into_iter().map(|(_, place)| place).collect(), points)
 }

@@ -1,9 +1,9 @@
 //! Searches independent objects on several threads.
 //!
-//! The budget of an object depends on what the objects before it have used. So the threads search ahead with a small
-//! budget, and record the cost. The objects are then visited in their usual order. A result counts only if its cost fits
-//! the object's real budget. Otherwise, the object is searched again. A budget stops a search but never steers it, so
-//! the result is the same for any number of threads.
+//! An object's budget depends on how much the preceding objects used. The threads therefore search speculatively
+//! with a small budget and record the cost. The objects are then visited in their usual order, and a result is only
+//! used if its cost fits the object's real budget. Otherwise, the object is searched again. A budget can stop a
+//! search but never changes its choices, so the result is the same for any number of threads.
 
 use super::Checking;
 use crate::check::linear::guide::{Guide, Search};
@@ -15,15 +15,15 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-/// An object with fewer operations is not worth passing between threads.
+/// An object with fewer operations than this is not worth sending to another thread.
 const OPERATIONS_MIN: usize = 16;
-/// The most operations that all threads together work on at a time. This limits their memory.
+/// The maximum number of operations that all threads together work on at a time. This limits their memory use.
 const OPERATIONS_MAX: usize = 210_000;
-/// The memory for the configurations of all threads together, in words of 8 bytes.
+/// The total memory that all threads may use for visited search states, in 8-byte words.
 const WORDS_MAX: u64 = 1 << 22;
 const THREADS_MAX: usize = 32;
 
-/// The order of an object or the reason why it has none, and the cost of the search.
+/// An object's linearization or violation, together with the cost of the search.
 type Searched = (Result<Vec<u32>, Why>, Spent);
 
 impl Checking {
@@ -49,7 +49,7 @@ impl Checking {
         }
     }
 
-    /// The results of the objects that a small budget decides.
+    /// Searches the objects in parallel with a small budget, and returns the conclusive results.
     fn search_ahead(&self, threads: usize) -> BTreeMap<usize, Searched> {
         let size = |object: &usize| self.objects[*object].len();
         let open = self.open.iter().map(|(object, _)| *object);
@@ -88,7 +88,7 @@ impl Checking {
         })
     }
 
-    /// Searches one object without changing the check; `None` if that does not decide it.
+    /// Searches one object without modifying the check. Returns `None` if the search is inconclusive.
     fn search_alone(&self, places: &[u32], budget: Budget) -> Option<Searched> {
         let mut spent = Spent::new(budget);
         let is_append = |place: &u32| matches!(self.calls[*place as usize].doing, Doing::Append(_));

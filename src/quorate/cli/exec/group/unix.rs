@@ -1,14 +1,15 @@
-//! Process groups. Linux also finds the descendants that have left theirs.
+//! Unix process groups. On Linux, descendants that have left their group are tracked too.
 
 use rustix::process::{Pid, Signal, WaitOptions, getpgid, getpid, kill_process, kill_process_group, waitpid};
 use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Stdio};
 use std::{fs, io};
 
-/// Killed on drop.
+/// A process and its descendants, which are all killed when this value is dropped.
 pub struct Group {
     pub leader: Child,
-    /// A shell that kills the group when its input ends, as it does if this command is killed with SIGKILL.
+    /// A shell that kills the group when its standard input closes, which happens even if `quorate` is killed with
+    /// SIGKILL.
     watchdog: Option<Child>,
 }
 
@@ -30,7 +31,7 @@ impl Group {
         self.signal(Signal::TERM);
     }
 
-    /// Errors are ignored: any process may have ended by itself.
+    /// Signals the group and all descendants. Errors are ignored, because any process may already have exited.
     fn signal(&self, signal: Signal) {
         let (leader, table) = (Pid::from_child(&self.leader), process_table());
         let _ = kill_process_group(leader, signal);
@@ -56,7 +57,7 @@ impl Drop for Group {
 
 /// Adopts the daemons that nodes start, and kills them on drop.
 pub struct Reaper {
-    /// The children that a shell had before it became this command.
+    /// Child processes inherited from a shell that replaced itself with this command. They must not be killed.
     inherited: Vec<Pid>,
 }
 
@@ -72,7 +73,7 @@ impl Drop for Reaper {
     fn drop(&mut self) {
         let reap =
             |pid| kill_process(pid, Signal::KILL).and_then(|()| waitpid(Some(pid), WaitOptions::empty()));
-        // Each round makes orphans of the next generation.
+        // Repeat, because killing a process orphans its children, which this process then adopts.
         loop {
             let mut orphans = children(&process_table(), getpid());
             orphans.retain(|pid| !self.inherited.contains(pid) && reap(*pid).is_ok());
@@ -83,7 +84,7 @@ impl Drop for Reaper {
     }
 }
 
-/// Each process with its parent; empty without Linux's `/proc`.
+/// Returns a (process, parent) pair for every process, or nothing if Linux's `/proc` is unavailable.
 fn process_table() -> Vec<(Pid, Pid)> {
     let pid = |text: &str| Pid::from_raw(text.parse().ok()?);
     let row = |entry: fs::DirEntry| {

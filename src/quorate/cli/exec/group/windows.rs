@@ -1,9 +1,9 @@
-//! Process trees. Windows has no signals to pause or terminate processes, and hands no orphans to an ancestor.
+//! Process trees on Windows, which has no signals to pause or terminate processes, and does not reparent orphans.
 
 use std::io;
 use std::process::{Child, Command};
 
-/// Killed on drop.
+/// A process and its descendants, which are all killed when this value is dropped.
 pub struct Group {
     pub leader: Child,
 }
@@ -13,10 +13,11 @@ impl Group {
         Ok(Self { leader: command.spawn()? })
     }
 
-    /// Never called: see [`super::CAN_PAUSE`].
+    /// Does nothing and is never called, because processes cannot be paused on Windows. See [`super::CAN_PAUSE`].
     pub fn set_paused(&self, _: bool) {}
 
-    /// Never called: see [`super::CAN_TERMINATE`].
+    /// Does nothing and is never called, because Windows has no signal for a clean shutdown. See
+    /// [`super::CAN_TERMINATE`].
     pub fn terminate(&self) {}
 }
 

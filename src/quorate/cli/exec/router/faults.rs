@@ -1,6 +1,7 @@
-//! Kills, clean stops, restarts, pauses and partitions.
+//! Injects faults into the running cluster: crashes, clean shutdowns, restarts, pauses and partitions.
 //!
-//! A clean stop takes time. Meanwhile the node still talks to the others but gets no new request, and its restart waits.
+//! A clean shutdown takes time. Meanwhile, the node still exchanges messages with its peers, but receives no new
+//! client requests, and its restart is postponed.
 
 use super::{Event, Router};
 use crate::cli::Failure;
@@ -45,7 +46,7 @@ impl Router<'_> {
         self.follow_faults()
     }
 
-    /// Ends the clean stops that are complete, or have had their time.
+    /// Removes the nodes whose clean shutdown has completed, and kills those that have exceeded the grace period.
     pub(super) fn finish_shutdowns(&mut self) -> Result<(), Failure> {
         for id in self.conditions.roster.ids() {
             let Some(node) = self.nodes.get_mut(&id) else { continue };
@@ -59,7 +60,7 @@ impl Router<'_> {
         Ok(())
     }
 
-    /// Whether no fault is open, and no node is still shutting down.
+    /// Returns whether no fault is active and no node is still shutting down.
     pub(super) fn is_calm(&self) -> bool {
         self.network.is_calm() && !self.nodes.values().any(Node::is_stopping)
     }
@@ -73,7 +74,7 @@ impl Router<'_> {
         if amnesia { self.launcher.disks.wipe(&self.conditions.roster.name(id)) } else { Ok(()) }
     }
 
-    /// Restarts, pauses and resumes nodes as the open faults say.
+    /// Restarts, pauses and resumes nodes to match the active faults.
     fn follow_faults(&mut self) -> Result<(), Failure> {
         for id in self.conditions.roster.ids() {
             self.maybe_restart(id)?;

@@ -1,4 +1,4 @@
-//! Takes each line of a node to its destination.
+//! Routes each message that a node prints to its destination.
 
 use super::{Event, Router};
 use crate::cli::exec::defect::{BACKLOG_MAX, Defect};
@@ -13,7 +13,7 @@ pub(super) struct Packet {
     link: Link,
     line: String,
     is_lost: bool,
-    /// Its place in the recording.
+    /// The message's index in the recording, or `None` if it was omitted.
     place: Option<usize>,
 }
 
@@ -21,7 +21,7 @@ impl Router<'_> {
     pub(super) fn on_printed(&mut self, Printed { node: from, pid, line }: Printed) -> Result<(), Defect> {
         let Some(node) = self.nodes.get_mut(&from).filter(|node| node.process.group.leader.id() == pid)
         else {
-            // The line is lost with the process that printed it.
+            // Discard the line, because the process that printed it has been killed.
             return Ok(());
         };
         let line = line?;
@@ -73,7 +73,8 @@ impl Router<'_> {
         }
     }
 
-    /// No fault touches a service, and a node may need it to answer `init`.
+    /// Handles a request to a Maelstrom service. Faults do not affect services, and the reply is delivered
+    /// immediately because a node may need it to answer `init`.
     fn call_service(&mut self, from: NodeId, service: &'static str, request: &Message) -> Result<(), Text> {
         let client = Address::parse(&request.src, self.conditions.roster).unwrap_or(Address::Node(from));
         let reply = self.services.answer(service, client, &request.body);

@@ -1,4 +1,4 @@
-//! The event loop. Its clock stands at 0 until all nodes have answered `init`.
+//! The event loop of `quorate exec`. Its clock stays at 0 until all nodes have replied to `init`.
 
 mod faults;
 mod messages;
@@ -24,9 +24,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
-/// The time between two looks at signals and at the health of the nodes.
+/// How often to check for signals and to check the health of the nodes.
 const POLL: Duration = Duration::from_millis(20);
-/// A node is named if so many of its last requests have timed out.
+/// The report warns about a node if at least this many of its most recent requests timed out.
 const UNANSWERED_LEAST: u32 = 2;
 
 enum Event {
@@ -36,7 +36,7 @@ enum Event {
     },
     Message(Packet),
     Request(Request),
-    /// With the node that has answered.
+    /// A reply from the given node reaches the client.
     Reply(Request, NodeId, Completion),
     Timeout(Request),
 }
@@ -52,17 +52,17 @@ pub(super) struct Router<'a> {
     launcher: &'a Launcher<'a>,
     lang: Lang,
     began: Option<Instant>,
-    /// By time, then in the order in which they were scheduled.
+    /// The pending events, ordered by time and then by scheduling order.
     events: BTreeMap<(Time, u64), Event>,
     scheduled: u64,
-    /// The number of beginnings and ends of faults that are still to come.
+    /// The number of fault start and end events that have not yet occurred.
     faults_ahead: usize,
     faults_begun: usize,
     /// The nodes that are not down.
     nodes: BTreeMap<NodeId, Node>,
-    /// The nodes that had to be killed in a clean stop.
+    /// The nodes that were killed because their clean shutdown took too long.
     overdue: BTreeSet<NodeId>,
-    /// The bytes that each node has under way.
+    /// The total size of each node's in-flight messages.
     under_way: Vec<usize>,
     network: Network<'a>,
     clients: Clients,
@@ -70,7 +70,7 @@ pub(super) struct Router<'a> {
     recorder: Recorder,
     tally: Tally,
     workload: Workload,
-    /// The first node that has sent an error without a code.
+    /// The first node that sent a Maelstrom `error` reply without an integer `code`. The final report warns about it.
     codeless: Option<NodeId>,
 }
 
@@ -175,7 +175,7 @@ impl<'a> Router<'a> {
         self.began.and(next).map_or(POLL, until).min(POLL)
     }
 
-    /// Does all that is due.
+    /// Processes the events and issues the requests that are due.
     fn advance(&mut self) -> Result<(), Failure> {
         let now = self.now();
         while let Some(due) = self.events.first_entry().filter(|first| first.key().0 <= now) {
@@ -193,7 +193,8 @@ impl<'a> Router<'a> {
         Ok(())
     }
 
-    /// After the last request, the run waits for the answers, for clean stops, and until it knows whether a silent node hangs.
+    /// Returns whether the run is finished. After the last request, it waits for replies, for clean shutdowns, and
+    /// until any silent node responds or times out.
     fn is_over(&self) -> bool {
         let deadline = self.conditions.end + Span(self.conditions.timeout.as_micros() as u64);
         self.began.is_some()
@@ -234,7 +235,8 @@ impl<'a> Router<'a> {
         self.nodes.remove(&id).map(|node| node.process.into_last_lines(self.lang)).unwrap_or_default()
     }
 
-    /// Names a node that served no clients in the end. The cause may lie with another node, or with a fault.
+    /// Returns a warning if a node was not serving clients at the end of the run. The cause may be another node or
+    /// a fault.
     fn suspicion(&mut self, id: NodeId) -> Option<String> {
         let (count, node) =
             (self.nodes.get(&id).filter(|node| !node.is_paused)?.unanswered, self.conditions.roster.name(id));

@@ -1,4 +1,4 @@
-//! The way of a request, from its client to a node and back.
+//! Routes client requests to the nodes, and their replies back to the clients.
 
 use super::{Event, Router};
 use crate::cli::exec::clients::Request;
@@ -8,7 +8,7 @@ use crate::model::{NodeId, Text, Time};
 use serde_json::Value;
 
 impl Router<'_> {
-    /// The time of the next request, if the run has room for it.
+    /// Returns the time of the next request, unless it would exceed the run's duration or operation limit.
     pub(super) fn next_turn(&self) -> Option<Time> {
         self.clients
             .next_turn()
@@ -38,7 +38,8 @@ impl Router<'_> {
         }
     }
 
-    /// Any node may reply. A reply that is late or repeated is ignored.
+    /// Handles a node's reply to the Maelstrom client with index `lane`. Any node may reply to a request, and late
+    /// or repeated replies are ignored.
     pub(super) fn on_reply(&mut self, from: NodeId, lane: usize, body: &Value) -> Result<(), Text> {
         let msg_id = wire::whole(&body["in_reply_to"])
             .filter(|msg_id| self.clients.has_sent(lane, *msg_id))
@@ -68,7 +69,7 @@ impl Router<'_> {
         }
     }
 
-    /// Ends a request with the answer of a node. Returns whether it was still open.
+    /// Completes and records a request. Returns whether it was still pending.
     pub(super) fn complete(&mut self, request: Request, node: NodeId, completion: Completion) -> bool {
         let now = self.now();
         let was_open = self.clients.complete(request, &completion, now);

@@ -1,4 +1,4 @@
-//! What can be tapped in a diagram, and where a crash can be dragged to.
+//! The tap targets of a sequence diagram, and the positions to which a crash can be dragged.
 
 use super::super::parts::{rect, way};
 use super::super::{Sight, Target, Thing};
@@ -14,20 +14,20 @@ use std::ops::Range;
 
 /// The distance within which an arrow can be tapped, in pixels.
 const REACH: f64 = 12.0;
-/// The most messages that are offered to the keyboard at once.
+/// The maximum number of messages that are keyboard-focusable at once.
 const MESSAGES_MAX: usize = 300;
 
 /// A place on a lane between two messages, to which a crash can be moved.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct CrashPosition {
-    /// The point on the lane, in pixels.
+    /// The (x, y) position on the node's lane to which the crash marker can be dragged, in pixels.
     pub point: (f64, f64),
-    /// The time that the crash gets there.
+    /// The time of the crash if it is moved here.
     pub at: Time,
-    /// That time in words, with the message before or after it.
+    /// Text that describes when the crash would happen, relative to the node's previous or next message.
     pub text: String,
-    /// Whether the crash is there now.
+    /// Whether this is the crash's current position.
     pub is_current: bool,
 }
 
@@ -38,7 +38,7 @@ fn is_answer(mark: &Mark) -> bool {
     }
 }
 
-/// What a tap on a step selects.
+/// Returns the reply or event that is selected by tapping a step of the sequence diagram, if any.
 fn target(step: &Step) -> Option<Target> {
     let answer = step.mark.iter().chain(&step.own_vote).find(|mark| is_answer(mark));
     answer
@@ -47,7 +47,7 @@ fn target(step: &Step) -> Option<Target> {
 }
 
 impl Sequence {
-    /// The step of an event or an answer.
+    /// Returns the index of the step that shows an event or reply.
     pub(super) fn step_of(&self, chosen: Target) -> Option<usize> {
         let is_at = |step: &Step| step.is_event() && chosen == Target::Step((step.lane, step.at));
         self.diagram.steps.iter().rposition(|step| target(step) == Some(chosen) || is_at(step))
@@ -58,7 +58,7 @@ impl Sequence {
         trace.message(trace.records().get(arrow.sent?)?, sight.run.spec())
     }
 
-    /// The area of a step in the picture.
+    /// Returns the bounds in the image of the sequence diagram step with this index.
     fn step_area(&self, step: usize) -> Rect {
         let (own, place) = (&self.diagram.steps[step], &self.layout.places[step]);
         let around = Rect::at((place.leave, self.frame.lane(own.lane)), (2.0 * RADIUS, 2.0 * RADIUS));
@@ -70,7 +70,7 @@ impl Sequence {
         )
     }
 
-    /// The rounds, events and messages in a part of the strip, in the order of time.
+    /// Returns the interactive items for the rounds, events and messages in the visible range, in chronological order.
     pub(super) fn things(&self, sight: &Sight, visible: &Range<f64>) -> Vec<Thing> {
         let (words, lang, diagram) =
             (Wording::new(sight.run, sight.layout, sight.lang), sight.lang, &self.diagram);
@@ -159,7 +159,7 @@ impl Sequence {
         things
     }
 
-    /// The message nearest to a point of the strip, which is given in pixels.
+    /// Returns the nearest message within tapping distance of a point on the unwrapped diagram, given in pixels.
     #[must_use]
     pub fn message_at(&self, sight: &Sight, (x, y): (f64, f64)) -> Option<Target> {
         let point = (x / self.zoom, y / self.zoom);
@@ -179,7 +179,7 @@ impl Sequence {
         self.name_of(sight, nearest?.1).map(Target::Message)
     }
 
-    /// The area of a message or an answer on the strip, in pixels: left, top, width and height.
+    /// Returns the bounds of a message or reply on the unwrapped diagram in pixels, as left, top, width and height.
     #[must_use]
     pub fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
         let area = if let Target::Message(name) = target {
@@ -200,14 +200,14 @@ impl Sequence {
         [area.left(), area.top(), area.w, area.h].map(|length| length * self.zoom)
     }
 
-    /// The voters that a round has counted, and its hue.
+    /// Returns the nodes whose votes a round counted, and the round's hue.
     #[must_use]
     pub fn votes(&self, round: usize) -> Option<(NodeSet, u8)> {
         let heading = self.diagram.headings.iter().find(|heading| heading.start == round)?;
         Some((heading.tally.as_ref()?.yes, heading.hue))
     }
 
-    /// The crashes that begin on the strip: the index of each in the plan, and the area of its mark in pixels.
+    /// Returns each crash that starts in the diagram, as its index in the plan and the bounds of its marker in pixels.
     #[must_use]
     pub fn crashes(&self) -> Vec<(usize, [f64; 4])> {
         let crash = |(index, step): (usize, &Step)| {
@@ -217,7 +217,8 @@ impl Sequence {
         self.diagram.steps.iter().enumerate().filter_map(crash).collect()
     }
 
-    /// The places to which a crash can be moved: one before, between and after the messages on its lane.
+    /// Returns the positions to which a crash can be moved, which are before, between and after the messages on its
+    /// lane.
     #[must_use]
     pub fn positions(&self, sight: &Sight, fault: usize) -> Vec<CrashPosition> {
         let (steps, places) = (&self.diagram.steps, &self.layout.places);
@@ -287,7 +288,8 @@ impl Sequence {
         positions
     }
 
-    /// The time at which a step ends, in µs. Its messages may have waited for the disk.
+    /// Returns the time at which a step's last message is sent. This can be after the step itself, because messages
+    /// may wait for the disk.
     fn last_time(&self, sight: &Sight, step: usize) -> u64 {
         let sent =
             self.diagram.arrows.iter().filter(|arrow| arrow.from == step).filter_map(|arrow| arrow.sent);

@@ -1,7 +1,8 @@
 //! The sequence diagram of a figure, which has a fixed size and cannot scroll.
 //!
-//! At rest it shows the whole run, or else its best [excerpt](excerpts) or its [`Outline`]. While it plays, it uncovers
-//! diagrams that are laid out in advance, page by page, so that nothing moves.
+//! When it is not playing, the figure shows the whole run if that fits, and otherwise the best [excerpt](excerpts)
+//! or an [`Outline`]. During playback it gradually reveals pages that are laid out in advance, so that nothing
+//! moves.
 
 use super::super::{Drawing, Excerpt, Sight};
 use super::frame::Frame;
@@ -20,41 +21,44 @@ use crate::view::sequence::excerpts::{self, Feature};
 use crate::view::sequence::{Diagram, Divider, NotePlace, Outline, Scope, window};
 use std::ops::Range;
 
-/// The size beyond which a diagram may be zoomed. Up to it, more room shows more of the run.
+/// The size above which a diagram may be zoomed. Below this size, extra space is used to show more of the run.
 const UNZOOMED: Point = (800.0, 280.0);
-/// Up to this many nodes keep their lanes even if they are idle, so that the lanes stay put as the control moves.
+/// With up to this many nodes, idle nodes keep their lanes, so that the lanes do not shift as the reader moves the
+/// control.
 const STEADY_LANES: usize = 5;
-/// The height at which a file stops growing.
+/// The height in pixels beyond which an exported sequence diagram stops growing to fit its notes.
 const HEIGHT_MAX: f64 = 2_000.0;
-/// The length of an excerpt is only estimated before it is laid out. These are the greatest estimate that is tried,
-/// relative to the room, and the factor by which that shrinks with each failure.
+/// An excerpt's length is only an estimate until it is laid out. These are the largest estimate to try, relative to
+/// the available space, and the factor by which that limit shrinks after each excerpt that does not fit.
 const TOLERANCE: (f64, f64) = (1.1, 0.985);
 
-/// Playback aims at a point this far beyond the next event, at a speed that would reach it in so many ms.
+/// The simulated time by which playback aims past the next event, and the wall-clock time in ms that it would take
+/// to get there. Together they determine the playback speed.
 const PACE: (Span, f64) = (Span::ms(2), 650.0);
 
 /// The sequence diagram of one run of a figure.
 pub struct SequenceFigure {
     rounds: Rounds,
     records: Range<usize>,
-    /// Whether these records leave out more than the cluster's start and what the writer has excluded.
+    /// Whether `records` omits anything besides the cluster's start-up and the parts that the author excluded.
     is_excerpt: bool,
     hide: String,
     notes: Vec<(NotePlace, Words)>,
     /// Whether some links are slower than others.
     has_slow_links: bool,
-    /// The moments that the writer or the sentence asks for.
+    /// The events that the author or the caption requires the diagram to show.
     requested: Vec<Feature>,
     outline: Option<Outline>,
     /// The times at which something is drawn, in order.
     times: Vec<Time>,
     moment: Time,
-    /// The size, zoom and language of the pages, and those that were needed so far. The first is the one at rest.
+    /// The size, zoom and language for which `pages` was laid out. Pages are added on demand, and the first is
+    /// shown when the figure is not playing.
     look: (Point, f64, Lang),
     pages: Vec<Sequence>,
 }
 
-/// The first record at or after a time.
+/// Returns the index of the first trace record at or after time `at`.
 fn first_record(run: &dyn Cluster, at: Time) -> usize {
     at.0.checked_sub(1).map_or(0, |before| run.trace().after(Time(before)))
 }
@@ -63,7 +67,8 @@ fn has_client_nodes(words: &Wording) -> bool {
     words.layout.groups.iter().any(|group| group.body == Body::Client)
 }
 
-/// The messages that are hidden by default: where the clients are nodes, those that replicate their servers' log.
+/// Returns the messages that are hidden by default. In protocols whose clients are nodes, these are the servers'
+/// log replication messages.
 fn internal_messages(words: &Wording) -> String {
     let has_clients = has_client_nodes(words);
     let kinds = words.spec.rounds.iter().flat_map(|table| table.kinds);
@@ -73,8 +78,8 @@ fn internal_messages(words: &Wording) -> String {
 }
 
 impl SequenceFigure {
-    /// Prepares the diagram of a finished run. The figure's sentence is about the time `about`, and the writer may
-    /// have asked it to end `at` a time.
+    /// Prepares the diagram of a finished run. `about` is the time that the figure's caption describes, and `at` is
+    /// the end time, if the author specified one.
     #[must_use]
     pub fn new(
         figure: &Figure,
@@ -93,7 +98,7 @@ impl SequenceFigure {
         let mut notes: Vec<_> = notes.map(|(_, say, place)| (in_time(place), say.clone())).collect();
         notes.sort_by_cached_key(|(place, _)| place.at.0);
         let first_note = notes.iter().map(|(place, _)| place.time_of_start(trace)).min();
-        // Of a long run, only the part around the most important moment is read.
+        // For a long run, read only the part around the most important time.
         let middle = trace.after(at.or(first_note).or(excerpt.since).unwrap_or(about));
         let last = at.map_or(trace.records().len(), |_| middle);
         let end = window::forward(run, middle, 1.0, last).unwrap_or(last);
@@ -119,12 +124,12 @@ impl SequenceFigure {
         let is_quiet = |step: &usize| {
             steps[*step].is_quiet || *step > 0 && steps[step - 1].divider == Some(Divider::Cut)
         };
-        // The cluster's start is left out if it is over before anything that the writer has staged.
+        // Omit the cluster's start-up if it finishes before the first fault, action or request that the author set up.
         let faults = run.faults().iter().map(|fault| fault.from).filter(|from| *from > Time(0));
         let call = trace.of_kind(Kind::Call).next().map(|(_, call)| call.at());
         let actions =
             scenario.interventions.iter().filter(|action| !matches!(action, Intervention::PutOff { .. }));
-        // Where the clients are nodes, an action before their first request only prepares their servers.
+        // If the clients are nodes, manual actions before their first request only set up the servers.
         let actions = actions.filter(|_| call.is_none() || !has_client_nodes(&words));
         let staged = faults.chain(actions.filter_map(|action| action.at())).chain(call);
         if let Some(staged) =
@@ -143,18 +148,18 @@ impl SequenceFigure {
         let subject = drawn().rfind(|step| step.at <= at.unwrap_or(about));
         own.requested.extend(subject.map(|step| Feature::at(step.record, worth(at.is_some()))));
         let mut outline = Outline::of_blocking(run, &own.records);
-        // Without rounds, only the sentence tells which message decides the run.
+        // Without rounds, only the caption indicates which message decides the outcome.
         if drawn().all(|step| step.heading.is_none()) {
             let mut answers = drawn().rev().filter(|step| {
                 step.at <= about && step.mark.as_ref().is_some_and(|mark| !mark.note.text.is_empty())
             });
-            // An answer that does not cause the violation must not displace it.
+            // A reply that did not cause the violation must not push the violation out of the excerpt.
             let violation = run.violations().first().filter(|violation| violation.at <= about);
             if let Some(last) =
                 answers.next().filter(|last| violation.is_none_or(|violation| violation.at == last.at))
             {
                 outline = outline.or_else(|| Outline::of_rivals(&diagram, run, &own.rounds, last));
-                // The same node's previous answer often explains it.
+                // The same node's previous reply often explains this one.
                 let previous = answers.find(|step| step.lane == last.lane);
                 own.requested.push(diagram.feature(last, last, excerpts::OUTCOME));
                 own.requested.extend(previous.map(|from| diagram.feature(from, last, excerpts::OUTCOME / 2)));
@@ -171,26 +176,27 @@ impl SequenceFigure {
         own
     }
 
-    /// The time at which the diagram is complete, and the figure rests.
+    /// Returns the time at which the diagram is complete and playback stops.
     #[must_use]
     pub const fn moment(&self) -> Time {
         self.moment
     }
 
-    /// The time just before the first event, from which the figure plays.
+    /// Returns the time at which playback starts, just before the first event.
     #[must_use]
     pub fn start(&self) -> Time {
         Time(self.times.first().map_or(0, |first| first.0.saturating_sub(Span::ms(1).0)))
     }
 
-    /// The playback speed at a time, in simulated ms per ms. It falls towards the next event, so idle time passes quickly.
+    /// Returns the playback speed in simulated ms per wall-clock ms. Playback slows down as the next event
+    /// approaches, so idle time passes quickly.
     #[must_use]
     pub fn speed(&self, now: Time) -> f64 {
         let next = self.times.iter().find(|time| **time > now).map_or(self.moment.max(now), |next| *next);
         Span(((next - now).0 + PACE.0.0).next_power_of_two()).as_ms() / PACE.1
     }
 
-    /// Draws it for a file, which cannot play. Increases the height of the sight until all notes have room.
+    /// Draws the figure for a static file. Increases the height in `sight` until all notes fit.
     pub(in crate::draw) fn draw_all_notes(&mut self, sight: &mut Sight) -> Drawing {
         loop {
             let drawing = self.draw(sight);
@@ -202,7 +208,7 @@ impl SequenceFigure {
         }
     }
 
-    /// Draws a moment of the run for which it was made.
+    /// Draws a point in the run for which this figure was created.
     pub fn draw(&mut self, sight: &Sight) -> Drawing {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         let look = (sight.size, sight.zoom, sight.lang);
@@ -225,7 +231,8 @@ impl SequenceFigure {
         drawing
     }
 
-    /// The page at rest: the most detailed one that has all main events.
+    /// Returns the page to show when the figure is not playing, which is the most detailed one that includes all
+    /// main events.
     fn at_rest(&self, words: &Wording, sight: &Sight) -> Sequence {
         let excerpt = self.best(words, sight, self.records.clone(), usize::MAX, None);
         let is_cut = |own: &&Outline| {
@@ -237,13 +244,13 @@ impl SequenceFigure {
         if page.records != brief.records || page.frame.is_upright && sight.size.0 >= NARROW {
             page = best(brief);
         }
-        // Playback leaves this page where it begins to omit something.
+        // Playback switches to another page at the first event that this page omits.
         let end = page.records.end.min(brief.complete_until).max(self.records.start);
         page.records = page.records.start.min(end)..end;
         page
     }
 
-    /// The index of the page for a time. The pages before and after the one at rest follow each other without a gap.
+    /// Returns the index of the page for a time. The pages before and after the overview page are contiguous.
     fn page_at(&mut self, words: &Wording, sight: &Sight, now: Time) -> usize {
         let record =
             sight.run.trace().after(now).min(self.records.end).saturating_sub(1).max(self.records.start);
@@ -267,7 +274,8 @@ impl SequenceFigure {
         0
     }
 
-    /// The best page within some records that begins at one of their first `starts` boundaries.
+    /// Lays out the most informative excerpt of the trace `records` that fits on one page. Only the first `starts`
+    /// possible starting points are considered.
     fn best(
         &self,
         words: &Wording,
@@ -333,7 +341,7 @@ impl SequenceFigure {
         Diagram::of(words, &self.rounds, &scope)
     }
 
-    /// Lays out some records, whether or not they fit.
+    /// Lays out a range of records as a page, whether or not they fit.
     fn page(
         &self,
         words: &Wording,
@@ -373,16 +381,16 @@ impl SequenceFigure {
 }
 
 impl Sequence {
-    /// Whether all steps have room along time.
+    /// Returns whether all steps fit along the time axis.
     fn fits(&self) -> bool {
         match self.frame.is_upright {
-            // The strip ends with a margin, which may be lost.
+            // The trailing margin may be cut off.
             true => self.layout.end - 12.0 <= self.frame.view,
             false => self.layout.rows <= self.frame.rows_max,
         }
     }
 
-    /// Whether the lanes and the row of notes have room.
+    /// Returns whether the lanes and the row of notes fit across the time axis.
     fn fits_across(&self, sight: &Sight) -> bool {
         self.frame.is_upright
             || self.key_height() + self.frame.across * self.zoom <= sight.size.1 + 1.0

@@ -1,57 +1,59 @@
-//! The positions of the lanes. Lengths run *along* time or *across* it, so that one layout serves both orientations.
+//! The positions of a sequence diagram's lanes. Lengths are measured *along* or *across* the time axis, so that one
+//! layout works both horizontally and vertically.
 
 use super::{Overflow, notes};
 use crate::draw::Sight;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::sequence::{Diagram, Lane};
 
-/// The sizes of the letters of notes and marks, and of headings and names.
+/// The small font is for notes and markers, and the large font is for headings and names.
 pub(super) const SMALL: f64 = 11.5;
 pub(super) const LARGE: f64 = 13.0;
-/// The radius of a mark.
 pub(super) const RADIUS: f64 = 9.0;
 /// The height of a line of small text, and the distance of its middle from its lane.
 pub(super) const LINE: f64 = 13.0;
 pub(super) const BESIDE: f64 = 17.5;
-/// The height of a heading above the lanes, and of one between the steps if time runs downwards.
+/// The height of a heading in a horizontal diagram (above the lanes) and in a vertical diagram (between the steps).
 pub(super) const HEADING: (f64, f64) = (38.0, 22.0);
-/// The height of the row with the texts of the dividers.
+/// The height of the row that contains the dividers' labels.
 const FOOT: f64 = 16.0;
-/// The distance between two lanes: the least, the one that keeps notes clear of the next lane, and the greatest.
+/// The minimum, preferred and maximum distance between lanes. The preferred distance keeps notes clear of the next
+/// lane.
 const PITCH: (f64, f64, f64) = (22.0, 35.0, 52.0);
-/// The least distance between two lanes if time runs downwards.
+/// The minimum distance between lanes in a vertical diagram.
 const UPRIGHT_PITCH: f64 = 36.0;
-/// The greatest width of a lane's name.
 const NAME_MAX: f64 = 110.0;
 
 pub(super) struct Frame {
     pub is_upright: bool,
-    /// Along time: the start of the lanes, the end of the picture, and the length of a row unless it is endless.
+    /// The position along the time axis at which the lanes begin. `viewport_end` and `row_length` use the same
+    /// axis, and `row_length` is infinite if a row is unbounded.
     pub start: f64,
     pub view: f64,
     pub row: f64,
-    /// The number of rows that a picture of a fixed size has.
+    /// The number of rows available in a fixed-size image.
     pub rows_max: usize,
-    /// Whether the strip wraps at the end of a row.
+    /// Whether the diagram wraps at the end of a row.
     pub wraps: bool,
-    /// Across time: the size of a row, the first lane, and the distance between two lanes.
+    /// The size of one row of the diagram, which contains all lanes. Like the following fields, it is measured
+    /// perpendicular to the time axis.
     pub across: f64,
     pub first: f64,
     pub pitch: f64,
-    /// Across time: where the headings on the near and on the far side begin, and the middle of the dividers' texts.
+    /// The offsets across the time axis of the round headings, as [before the first lane, after the last lane].
     pub headings: [f64; 2],
     pub foot: f64,
-    /// Across time: where the writer's notes begin.
+    /// The offset across the time axis at which the row of the author's notes starts.
     pub notes: f64,
 }
 
-/// The width of a text that is not bold.
+/// Estimates the width of regular-weight text.
 pub(super) fn plain_width(text: &str, size: f64) -> f64 {
     let is_latin = text.chars().all(|letter| letter < '\u{2e80}');
     width(text, size) * if is_latin { 0.9 } else { 1.0 }
 }
 
-/// The room across time before the first lane and after the last.
+/// Returns the margins before the first lane and after the last lane.
 fn margins(diagram: &Diagram) -> (f64, f64) {
     let has_far = diagram.headings.iter().any(|heading| heading.is_opposite);
     let last = diagram.lanes.len().saturating_sub(1);
@@ -82,7 +84,7 @@ impl Frame {
         lanes.min(99.0) as usize
     }
 
-    /// The greatest zoom at which the lanes have enough room.
+    /// Returns the largest zoom at which the lanes have enough room.
     pub(super) fn zoom(diagram: &Diagram, is_upright: bool, sight: &Sight, key: f64) -> f64 {
         let room = if is_upright { 1.0 } else { sight.size.1 / (height(diagram, PITCH.1) + key) };
         sight.zoom.min(room).max(1.0)
@@ -92,7 +94,8 @@ impl Frame {
         ((room / height(diagram, PITCH.1 - 4.0)) as usize).max(1)
     }
 
-    /// The frame for a picture of some size without its key, which is divided into `rows` unless it grows.
+    /// Computes the geometry for an image of the given size, excluding the legend. The image is divided into `rows`
+    /// rows unless it can grow.
     pub(super) fn new(
         diagram: &Diagram,
         is_upright: bool,
@@ -158,27 +161,27 @@ impl Frame {
         }
     }
 
-    /// The position of a lane across time.
+    /// Returns a lane's position across the time axis.
     pub(super) fn lane(&self, lane: usize) -> f64 {
         self.first + self.pitch * lane as f64
     }
 
-    /// A position or size from its parts along and across time.
+    /// Converts coordinates along and across the time axis to x and y.
     pub(super) const fn oriented(&self, along: f64, across: f64) -> Point {
         if self.is_upright { (across, along) } else { (along, across) }
     }
 
-    /// The row of a position on the strip.
+    /// Returns the row that contains a position on the unwrapped diagram.
     pub(super) fn row_of(&self, along: f64) -> usize {
         if self.wraps { ((along - self.start) / self.row) as usize } else { 0 }
     }
 
-    /// The position on the strip at which a row begins.
+    /// Returns the position on the unwrapped diagram at which a row starts.
     pub(super) fn row_start(&self, row: usize) -> f64 {
         if row == 0 { self.start } else { self.start + self.row * row as f64 }
     }
 
-    /// The point of the picture for a position on the strip, as seen from a row.
+    /// Converts a position on the unwrapped diagram to image coordinates, treating it as part of `row`.
     pub(super) fn point_in(&self, row: usize, along: f64, across: f64) -> Point {
         self.oriented(along - self.row_start(row) + self.start, across + self.across * row as f64)
     }
@@ -187,7 +190,7 @@ impl Frame {
         self.point_in(self.row_of(along), along, across)
     }
 
-    /// The parts of a line on the strip, one for each row that it passes.
+    /// Splits a line on the unwrapped diagram into one segment per row, in image coordinates.
     pub(super) fn segments(&self, from: Point, to: Point) -> impl Iterator<Item = [Point; 2]> {
         (self.row_of(from.0)..=self.row_of(to.0)).map(move |row| {
             let point = |along: f64, own: Point| {
@@ -207,7 +210,7 @@ impl Frame {
         })
     }
 
-    /// The parts of a rectangle on the strip, one for each row that it reaches.
+    /// Splits a rectangle on the unwrapped diagram into one rectangle per row, in image coordinates.
     pub(super) fn areas(&self, along: Point, across: Point) -> impl Iterator<Item = Rect> {
         self.segments((along.0, across.0), (along.1.max(along.0), across.0)).map(move |[from, to]| {
             let (x, y) = self.oriented(0.0, across.1 - across.0);
@@ -215,7 +218,7 @@ impl Frame {
         })
     }
 
-    /// The middle of something of this size that stands as near to a position across time as the edges allow.
+    /// Clamps an item's centre across the time axis, so that an item of the given size stays inside the row.
     pub(super) fn within(&self, across: f64, size: f64) -> f64 {
         across.min(self.across - size / 2.0 - 2.0).max(size / 2.0 + 2.0)
     }

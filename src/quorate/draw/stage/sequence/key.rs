@@ -1,4 +1,4 @@
-//! The key below a diagram: the marks that it uses, and what it leaves out.
+//! The legend below a sequence diagram, which explains its markers and says what is omitted.
 
 use super::super::parts::text;
 use super::super::{Clocks, Sight, Target};
@@ -9,19 +9,19 @@ use crate::model::{Tone, said};
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, shortened};
 use crate::view::sequence::{Colour, Diagram, Mark, MarkKind, Note};
 
-/// The height of a line, and the room that a mark takes before its words.
+/// The height of a line, and the width reserved for a marker before its text.
 const LINE: f64 = 17.0;
 const MARK: f64 = 17.0;
-/// The height of the buttons that the page has beside the key.
+/// The minimum height of the legend, which matches the buttons that the playground shows next to it.
 const HEIGHT_MIN: f64 = 26.0;
 
 pub(super) struct Key {
-    /// Each item with the middle of its left end.
+    /// Each item's position (the middle of its left edge), optional marker and text.
     items: Vec<(Point, Option<MarkKind>, String)>,
 }
 
 impl Key {
-    /// The key of a diagram, with a sentence about the part of the run that is `omitted`.
+    /// Lays out a diagram's legend. `omitted` is a sentence about the part of the run that is not shown.
     pub(super) fn new(
         diagram: &Diagram,
         sight: &Sight,
@@ -43,7 +43,8 @@ impl Key {
             items.extend(is_used.then(|| (Some(kind), words.get(lang).to_owned())));
         }
         let mut say = |sentence: String| items.push((None, sentence));
-        // The page would jump if its key changed while the run plays.
+        // Only static diagrams get these items, because the playground's layout would jump if the legend changed
+        // during playback.
         if sight.grows && diagram.arrows.iter().any(|arrow| arrow.to.is_none()) {
             say(said!(lang, "Dashed: in flight."));
         }

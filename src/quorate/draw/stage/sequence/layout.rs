@@ -1,36 +1,40 @@
-//! Places the steps along time. Each is as early as its causes allow, and as late as its texts need.
+//! Places the steps along the time axis. Each step goes at the earliest position that is after its causes and
+//! leaves room for its text.
 //!
-//! A *skyline* holds, for each position across time, how far along it is taken. Every mark and text is placed beyond it,
-//! so none can cover another.
+//! For each position across the time axis, a *skyline* records how far along the axis the space is occupied. Every
+//! marker and label is placed beyond the skyline, so none can overlap.
 
 use super::frame::{BESIDE, Frame, HEADING, LARGE, LINE, RADIUS, SMALL, plain_width};
 use super::marks::{self, BAR};
 use crate::view::scene::geometry::{Rect, width};
 use crate::view::sequence::{Arrow, ArrowStyle, Diagram, Divider, Heading, Mark, MarkKind, Order, Step};
 
-/// The lengths of a message along time, of which the longest is chosen that lets the strip fit its picture.
+/// The candidate lengths of an arrow along the time axis. The longest one with which the diagram fits is used.
 const HOPS: [f64; 4] = [76.0, 58.0, 44.0, 32.0];
-/// The same if time runs downwards, and the length of a client's message.
+/// The length of an arrow along the time axis in a vertical diagram.
 const UPRIGHT_HOP: f64 = 32.0;
 const CLIENT_HOP: f64 = 16.0;
-/// The length of a message in a picture that has too little room.
+/// The arrow length to use when space is short.
 const TIGHT_HOP: f64 = 18.0;
-/// The same in a brief outline, if time runs downwards.
+/// A message arrow's length along the time axis when a vertical diagram of only the main events still does not fit.
 const FLAT_HOP: f64 = 8.0;
-/// The size of a cell of the skyline, and the least distance between two texts.
+/// The resolution of the skyline, which tracks the space that is already occupied, and the minimum distance between
+/// two labels.
 const CELL: f64 = 1.0;
 const GAP: f64 = 4.0;
-/// The room that a text keeps free on either side, so that two of them do not read as one.
+/// The padding on each side of a label, so that two labels do not read as one.
 const SPACE: f64 = 3.5;
 
-/// The positions of a step. Its areas are on the strip: `x` is along time, and `y` across it.
+/// The positions of a step's parts on the unwrapped diagram. In each area, `x` is along the time axis and `y` is
+/// across it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Place {
-    /// Where its first part begins, where its messages arrive, and where its own leave.
+    /// The positions at which the step's first part begins, its incoming messages arrive and its outgoing messages
+    /// leave.
     pub start: f64,
     pub arrive: f64,
     pub leave: f64,
-    /// Where the box of its heading begins.
+    /// The position along the time axis at which the heading of the round that starts with this diagram step begins.
     pub opens: f64,
     pub mark: Option<Rect>,
     pub own_vote: Option<Rect>,
@@ -46,7 +50,7 @@ impl Place {
             .flatten()
     }
 
-    /// Moves it along time.
+    /// Moves the step along the time axis.
     fn shift(&mut self, by: f64) {
         self.areas().for_each(|area| area.x += by);
         (self.arrive, self.leave, self.opens) = (self.arrive + by, self.leave + by, self.opens + by);
@@ -60,7 +64,7 @@ impl Place {
 
 pub(super) struct Layout {
     pub places: Vec<Place>,
-    /// The position of the present moment, and the end of the strip.
+    /// The positions of the current time and of the end of the unwrapped diagram.
     pub now: f64,
     pub end: f64,
     pub rows: usize,
@@ -97,8 +101,8 @@ impl Layout {
         best
     }
 
-    /// Makes room for a heading across all lanes, if time runs downwards. That is done after the steps are placed, so that
-    /// those which happen side by side stay so.
+    /// Inserts space for a heading across all lanes of a vertical diagram. This is done after the steps are placed,
+    /// so that concurrent steps stay side by side.
     fn open_gap(&mut self, diagram: &Diagram, frame: &Frame, heading: usize) {
         let own = diagram.headings[heading].steps.0;
         let at = self.places[own].opens;
@@ -119,7 +123,7 @@ impl Layout {
             place.start += if place.start > at { by } else { 0.0 };
             place.opens += if place.opens > at || place.opens == at && index > own { by } else { 0.0 };
         }
-        // The other askers of an all-to-all round also send below its heading.
+        // The other requesters in an all-to-all round also send below its heading.
         for arrow in diagram.arrows.iter().filter(|arrow| arrow.heading == Some(heading) && arrow.from >= own)
         {
             let ends =
@@ -153,12 +157,13 @@ struct Placer<'a> {
     hop: f64,
     places: Vec<Place>,
     skyline: Vec<f64>,
-    /// For each lane: where its last step ends, and whether that has a mark or a dot.
+    /// For each lane, the position at which its last step ends and whether that step has a marker or dot.
     lanes: Vec<(f64, bool)>,
-    /// The position of the last step that all later ones follow, and the furthest position of any step.
+    /// The earliest position along the time axis at which the next diagram step may be placed, and the furthest
+    /// position of any step so far.
     floor: f64,
     furthest: f64,
-    /// The present row, and the step with which it begins.
+    /// The row of the wrapped diagram that is being filled, as (row index, index of its first step).
     row: (usize, usize),
 }
 
@@ -181,7 +186,7 @@ impl<'a> Placer<'a> {
 
     fn place_all(mut self) -> Layout {
         let (steps, frame) = (&self.diagram.steps, self.frame);
-        // The position in the row before at which the messages to the first step of a row arrive.
+        // The position in the previous row at which the messages to a row's first step arrive.
         let mut arrival = None;
         while let Some(step) = steps.get(self.places.len()) {
             let (index, mut place) = (self.places.len(), self.place(step));
@@ -207,7 +212,8 @@ impl<'a> Placer<'a> {
         Layout { places: self.places, now: now.min(limit), end: end.min(limit), rows: self.row.0 + 1 }
     }
 
-    /// The step with which the next row begins, if the one at `index` does not fit: a late one that cuts few arrows.
+    /// Chooses the first step of the next row when the step at `index` does not fit. Prefers a late break that cuts
+    /// few arrows.
     fn break_before(&self, index: usize) -> usize {
         let (steps, start) = (&self.diagram.steps, self.frame.row_start(self.row.0));
         let cost = |first: &usize| {
@@ -241,7 +247,7 @@ impl<'a> Placer<'a> {
     fn earliest(&self, arrow: &Arrow) -> f64 {
         let heading =
             arrow.heading.map(|heading| &self.diagram.headings[heading]).filter(|_| !self.frame.is_upright);
-        // A client's message is short, but slants enough to pass the marks on the lanes between.
+        // A client's arrow is short, but slants enough to clear the markers on the lanes that it crosses.
         let lanes = self.diagram.steps[arrow.from].lane.abs_diff(arrow.lane);
         let least = if arrow.style == ArrowStyle::Client {
             (CLIENT_HOP * (1.0 + lanes as f64) / 2.0).min(self.hop * 1.2)
@@ -264,13 +270,13 @@ impl<'a> Placer<'a> {
         cell(area.top())..cell(area.bottom() + CELL * 0.99)
     }
 
-    /// The distance by which an area has to move to be clear of the skyline.
+    /// Returns how far an area must move along the time axis so that it overlaps nothing that is already placed.
     fn clearance(&self, area: &Rect) -> f64 {
         let gap = if self.frame.is_upright { 1.0 } else { GAP };
         self.skyline[self.cells(area)].iter().map(|taken| taken + gap - area.left()).fold(0.0, f64::max)
     }
 
-    /// The distance by which a labelled message has to leave later to pass the texts between the lanes.
+    /// Returns how much later a labelled message must leave to clear the text between the lanes.
     fn crossing(&self, step: &Step, leave: f64) -> f64 {
         let Some((_, to)) = step.label else { return 0.0 };
         let (from, sign) = (self.frame.lane(step.lane), if to > step.lane { 1.0 } else { -1.0 });
@@ -302,7 +308,7 @@ impl<'a> Placer<'a> {
         };
         let causes = step.inbound.iter().map(|arrow| self.earliest(&self.diagram.arrows[*arrow]));
         place.shift(causes.fold(own.max(self.floor), f64::max));
-        // A label delays the message that it belongs to, and not those that arrive.
+        // A label delays only its own outgoing message, not the incoming ones.
         let label = place.label.take_if(|_| !self.frame.is_upright);
         let clearance = place.areas().map(|area| self.clearance(area)).fold(0.0, f64::max);
         place.shift(clearance);
@@ -314,7 +320,7 @@ impl<'a> Placer<'a> {
         place
     }
 
-    /// The area of a mark around the position 0.
+    /// Returns a marker's area for a step at position 0.
     fn mark(&self, step: &Step, mark: &Mark) -> Rect {
         let (lane, (wide, high)) = (self.frame.lane(step.lane), marks::size(mark));
         let short = |is_from_before: bool| if is_from_before { -1.0 } else { 1.0 };
@@ -334,7 +340,7 @@ impl<'a> Placer<'a> {
         }
     }
 
-    /// The parts of a step around the position 0, if time runs to the right: marks on its lane, and texts beside it.
+    /// Lays out a step at position 0 of a horizontal diagram, with markers on its lane and text beside the lane.
     fn beside(&self, step: &Step) -> Place {
         let (lane, last) = (self.frame.lane(step.lane), self.diagram.lanes.len() - 1);
         let mut place =
@@ -349,7 +355,7 @@ impl<'a> Placer<'a> {
         }
         let towards = step.label.as_ref().map(|(_, to)| if *to > step.lane { 1.0 } else { -1.0 });
         if let Some(((label, to), side)) = step.label.as_ref().zip(towards) {
-            // The label stands to the right of its arrow.
+            // The label goes to the right of its arrow.
             let crossing = self.hop * (BESIDE + LINE / 2.0) / (self.frame.lane(*to) - lane).abs();
             let wide = width(&label.text, SMALL) + 2.0 * SPACE;
             place.label = Some(Rect::at(
@@ -379,7 +385,7 @@ impl<'a> Placer<'a> {
         place
     }
 
-    /// The parts of a step from the position 0 on, if time runs downwards: one below the other.
+    /// Lays out a step at position 0 of a vertical diagram, with its parts stacked.
     fn stacked(&self, step: &Step) -> Place {
         let (frame, lane) = (self.frame, self.frame.lane(step.lane));
         let mut place =
@@ -408,14 +414,14 @@ impl<'a> Placer<'a> {
         place
     }
 
-    /// A line across the lanes, after all that came before it.
+    /// Places a divider, which is a line across all lanes, after all earlier steps.
     fn divider(&self, step: &Step, divider: Divider) -> Place {
         let (frame, text) = (self.frame, step.text().unwrap_or_default());
         let (first, last) = (frame.lane(0), frame.lane(self.diagram.lanes.len().saturating_sub(1)));
-        // A cut also waits for the headings, so that it does not run through their boxes.
+        // A cut also goes after the headings, so that it does not run through their boxes.
         let crossed = match (frame.is_upright, divider) {
             (true, _) => (0.0, frame.across),
-            // A note about a message takes no room along time.
+            // A note about a message takes no space along the time axis.
             (false, Divider::Note(note)) if self.diagram.notes[note].arrow.is_some() => {
                 let at = self.furthest.max(self.floor);
                 return Place { arrive: at, leave: at, ..Place::default() };
@@ -456,7 +462,7 @@ impl<'a> Placer<'a> {
         place
     }
 
-    /// Reserves the room of a step.
+    /// Reserves the space that a step occupies.
     fn take(&mut self, step: &Step, place: &mut Place) {
         place.start = place.arrive;
         let mut start = place.arrive;

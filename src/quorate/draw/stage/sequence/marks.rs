@@ -1,4 +1,4 @@
-//! Draws the marks on the lanes, and the tallies in the headings.
+//! Draws the markers on the lanes and the vote tallies in the headings.
 
 use super::super::parts::{cross, rect, text, way};
 use super::frame::{LINE, RADIUS, SMALL, plain_width};
@@ -7,12 +7,11 @@ use crate::rounds::RoundResult;
 use crate::view::scene::geometry::{Point, Rect, width};
 use crate::view::sequence::{Colour, HeadingTally, Mark, MarkKind};
 
-/// The width of a votes bar.
 pub(super) const BAR: f64 = 42.0;
-/// The most voters that have their own parts in it.
+/// The maximum number of voters that get separate segments in a votes bar.
 const PARTS_MAX: usize = 11;
 
-/// The class that gives shapes a colour.
+/// Returns the CSS class for a colour.
 pub(super) fn class(colour: Colour) -> String {
     match colour {
         Colour::Hue(hue) => format!("hue-{hue}"),
@@ -21,7 +20,7 @@ pub(super) fn class(colour: Colour) -> String {
     }
 }
 
-/// The width and height of a mark.
+/// Returns the width and height of a marker on a lane, such as a vote or a lost message, including its text.
 pub(super) fn size(mark: &Mark) -> Point {
     let (words, high) = (width(&mark.note.text, SMALL) * 0.97, 2.0 * RADIUS);
     match mark.kind {
@@ -36,7 +35,7 @@ pub(super) fn size(mark: &Mark) -> Point {
     }
 }
 
-/// A mark in its area. If it `is_stacked`, the words of a lost message stand below its cross.
+/// Draws a marker in `area`. If `is_stacked` is set, a lost message's text goes below its cross.
 pub(super) fn shape(mark: &Mark, area: &Rect, is_stacked: bool) -> Shape {
     let (words, (x, y)) = (&mark.note.text, (area.left() + RADIUS.min(area.w / 2.0), area.y));
     let label =
@@ -75,7 +74,7 @@ pub(super) fn shape(mark: &Mark, area: &Rect, is_stacked: bool) -> Shape {
     )
 }
 
-/// A votes bar with the quorum threshold, from the middle of its left end on.
+/// Draws a votes bar with its quorum threshold. The given point is the middle of the bar's left edge.
 pub(super) fn bar(tally: &HeadingTally, (left, y): Point) -> Vec<Shape> {
     let total = f64::from(tally.shares.iter().sum::<u32>().max(tally.needed).max(1));
     let x = |votes: u32| left + BAR * (f64::from(votes) / total).min(1.0);
@@ -101,7 +100,7 @@ pub(super) fn bar(tally: &HeadingTally, (left, y): Point) -> Vec<Shape> {
     shapes
 }
 
-/// The classes of the text of a tally.
+/// Returns the CSS classes for a tally's text.
 pub(super) fn tally_class(tally: Option<&HeadingTally>) -> &'static str {
     match tally.map(|tally| tally.result) {
         Some(RoundResult::Won) => "start bold hued served",

@@ -1,6 +1,7 @@
 //! Draws a [sequence diagram](crate::view::sequence). Time runs to the right, or downwards in a narrow picture.
 //!
-//! The diagram is laid out as one strip. The page scrolls along it, and a file or a figure wraps it onto rows.
+//! The diagram is first laid out unwrapped, as one long row. The playground scrolls along it, while files and
+//! figures wrap it onto several rows.
 //!
 //! Each text is placed beyond all earlier texts at its height, so texts cannot overlap.
 //!
@@ -36,48 +37,50 @@ use key::Key;
 use layout::Layout;
 use std::ops::Range;
 
-/// The width below which time runs downwards, if the picture is high enough for that.
+/// Below this width the diagram is vertical, provided that the image is tall enough.
 const NARROW: f64 = 560.0;
-/// The most rows of a file that chooses its own beginning, and of one that was given it.
+/// The maximum number of rows in an exported sequence diagram, as (with an automatic start time, with a specified
+/// start time).
 const ROWS_MAX: (usize, usize) = (4, 40);
-/// The height that counts as a row if time runs downwards.
+/// The height that counts as one row in a vertical diagram.
 const UPRIGHT_ROW: f64 = 420.0;
-/// The width beside the key that the page takes for its buttons.
+/// The width reserved next to the legend for the playground's buttons.
 const BUTTONS: f64 = 70.0;
-/// The most pages of requests that a file reads if it was given its beginning.
+/// The maximum amount of the trace to include in an exported diagram with a specified start time, measured in pages
+/// of request messages.
 const PAGES_MAX: f64 = 4.0;
 
-/// How a diagram deals with an exchange that is longer than its picture.
+/// How a diagram handles a message exchange that does not fit in the image.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Overflow {
     Scrolls,
-    /// It wraps onto as many rows as it needs.
+    /// The diagram wraps onto as many rows as it needs.
     Grows,
-    /// It wraps as far as there is room, and says what it leaves out.
+    /// The diagram wraps onto as many rows as fit, and says what it omits.
     Fits,
 }
 
-/// A sequence diagram that is laid out.
+/// A sequence diagram that has been laid out and is ready to draw.
 pub struct Sequence {
     diagram: Diagram,
     frame: Frame,
     layout: Layout,
     key: Key,
     zoom: f64,
-    /// The records that are drawn.
+    /// The range of indices of the trace records that the diagram shows.
     records: Range<usize>,
-    /// The first record that may be drawn, and the end of the records up to the moment on show.
+    /// The range of records that may be drawn, which ends at the displayed time.
     limits: Range<usize>,
-    /// The time after which nothing is drawn yet, while a figure plays.
+    /// The playback time while a figure is playing. Later steps are not drawn yet.
     now: Option<Time>,
 }
 
-/// Draws the exchange that leads to a moment, for a file.
+/// Draws the message exchange that leads to the displayed time, for a file.
 pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     Sequence::wrapped(words, sight).complete(sight)
 }
 
-/// Places the lanes and the steps in a picture of some size without its key.
+/// Places the lanes and steps in an image of the given size, excluding the legend.
 fn arranged(diagram: &Diagram, is_upright: bool, size: (f64, f64), overflow: Overflow) -> (Frame, Layout) {
     let mut frame = Frame::new(diagram, is_upright, size, overflow, 1);
     let mut layout = Layout::of(diagram, &frame);
@@ -89,7 +92,7 @@ fn arranged(diagram: &Diagram, is_upright: bool, size: (f64, f64), overflow: Ove
     (frame, layout)
 }
 
-/// The first record that a sight allows, and the end of the records up to its moment.
+/// Returns the range of records from the start of the excerpt to the displayed time.
 fn limits(sight: &Sight) -> Range<usize> {
     let trace = sight.run.trace();
     let now = trace.records_until(sight.frame.event);
@@ -97,13 +100,15 @@ fn limits(sight: &Sight) -> Range<usize> {
     before.map_or(0, |before| trace.after(Time(before))).min(now)..now
 }
 
-/// The number of pages of requests by which a strip moves on. Logical clocks are counted from the start of the run.
+/// Returns the number of pages of requests by which the scrolling window advances. It is larger with logical
+/// clocks, because they are counted from the start of the run.
 fn pages(sight: &Sight) -> f64 {
     if sight.clocks == Clocks::None { 1.0 } else { PAGES_MAX }
 }
 
 impl Sequence {
-    /// The diagram for a page that scrolls. It begins with a record, or else shows the last ones up to the moment.
+    /// Creates a scrollable diagram. It begins at record `start`, or shows the last records before the displayed
+    /// time if `start` is `None`.
     #[must_use]
     pub fn scrolling(sight: &Sight, start: Option<usize>) -> Self {
         let (words, limits, run) =
@@ -116,13 +121,14 @@ impl Sequence {
         Self::new(&words, sight, &rounds, records, Overflow::Scrolls)
     }
 
-    /// The diagram that a file shows, for an embed.
+    /// Creates a diagram for an embed, which grows to fit its content as it does in a file.
     #[must_use]
     pub fn growing(sight: &Sight) -> Self {
         Self::wrapped(&Wording::new(sight.run, sight.layout, sight.lang), &Sight { grows: true, ..*sight })
     }
 
-    /// The diagram of the exchange that leads to the moment, after as much of what came before as fits into a row.
+    /// Creates a diagram of the exchange that leads to the displayed time, preceded by as much earlier context as
+    /// fits in one row.
     fn wrapped(words: &Wording, sight: &Sight) -> Self {
         let (limits, is_given) =
             (limits(sight), sight.excerpt.since.is_some() || sight.clocks != Clocks::None);
@@ -161,7 +167,7 @@ impl Sequence {
         }
     }
 
-    /// The same diagram from a later step on.
+    /// Rebuilds the diagram so that it starts at a later step.
     fn shortened(
         &self,
         words: &Wording,
@@ -175,12 +181,12 @@ impl Sequence {
         Self::new(words, sight, rounds, start..self.records.end, overflow)
     }
 
-    /// The length of the strip from a step on.
+    /// Returns the length of the unwrapped diagram from `step` to the end.
     fn length_from(&self, step: usize) -> f64 {
         self.layout.end - self.layout.places[step].start
     }
 
-    /// The length of time's axis in a row.
+    /// Returns the length of one row along the time axis.
     fn row_length(&self) -> f64 {
         if self.frame.is_upright && self.frame.row.is_infinite() { UPRIGHT_ROW } else { self.frame.row }
     }
@@ -240,7 +246,7 @@ impl Sequence {
         Self { diagram, frame, layout, key, zoom, records, limits, now: None }
     }
 
-    /// The whole strip with the names of its lanes and its key.
+    /// Draws the whole diagram, including the lane names and the legend.
     fn complete(&self, sight: &Sight) -> Drawing {
         let mut drawing = self.draw(sight, f64::MIN..f64::MAX);
         drawing.over.extend((!self.wraps()).then(|| self.names()));
@@ -259,19 +265,19 @@ impl Sequence {
         self.frame.is_upright
     }
 
-    /// Whether it is cut into rows, each of which has the names of the lanes.
+    /// Returns whether the diagram wraps onto rows, each of which repeats the lane names.
     #[must_use]
     pub const fn wraps(&self) -> bool {
         self.frame.wraps
     }
 
-    /// The pixels per unit of its shapes.
+    /// Returns the number of pixels per drawing unit.
     #[must_use]
     pub const fn zoom(&self) -> f64 {
         self.zoom
     }
 
-    /// The width and height of the strip, in pixels.
+    /// Returns the diagram's width and height in pixels, excluding the legend.
     #[must_use]
     pub fn size(&self) -> (f64, f64) {
         let (width, height) = match self.frame.wraps {
@@ -281,19 +287,19 @@ impl Sequence {
         (width * self.zoom, height * self.zoom)
     }
 
-    /// The length along time that the names of the lanes take, in pixels.
+    /// Returns the space that the lane names occupy along the time axis, in pixels.
     #[must_use]
     pub fn margin(&self) -> f64 {
         self.frame.start * self.zoom
     }
 
-    /// The key, as wide as the picture.
+    /// Draws the legend, which is as wide as the image.
     #[must_use]
     pub fn key(&self) -> Shape {
         self.key.shape()
     }
 
-    /// The height of the key, in pixels.
+    /// Returns the height of the legend in pixels.
     #[must_use]
     pub fn key_height(&self) -> f64 {
         self.key.height() * self.zoom
@@ -307,19 +313,19 @@ impl Sequence {
         }
     }
 
-    /// The record with which the strip begins.
+    /// Returns the index of the first trace record in the diagram.
     #[must_use]
     pub const fn first_record(&self) -> usize {
         self.records.start
     }
 
-    /// Whether the strip ends before the moment on show.
+    /// Returns whether the diagram ends before the displayed time.
     #[must_use]
     pub const fn has_later(&self) -> bool {
         self.records.end < self.limits.end
     }
 
-    /// The record with which the strip before this one begins, if there is one. The two overlap.
+    /// Returns the first record of the previous scrolling window, if there is one. Consecutive windows overlap.
     #[must_use]
     pub fn earlier(&self, sight: &Sight) -> Option<usize> {
         let start = self.records.start;
@@ -327,14 +333,15 @@ impl Sequence {
         exists.then(|| window::back(sight.run, start, pages(sight)))
     }
 
-    /// The same for the strip after this one.
+    /// Returns the first record of the next scrolling window, if there is one.
     #[must_use]
     pub fn later(&self, sight: &Sight) -> Option<usize> {
         window::forward(sight.run, self.records.start, pages(sight), self.limits.end)
             .filter(|_| self.has_later())
     }
 
-    /// The record of the first step at or after a position on the strip, and that step's own position, in pixels.
+    /// Returns the record and position of the first step at or after `position`. Positions are in pixels along the
+    /// unwrapped diagram.
     #[must_use]
     pub fn record_at(&self, position: f64) -> Option<(usize, f64)> {
         let mut steps = self.diagram.steps.iter().zip(&self.layout.places);
@@ -343,7 +350,8 @@ impl Sequence {
         Some((step.record, place.arrive * self.zoom))
     }
 
-    /// The position of the first step at or after a record, in pixels.
+    /// Returns the position along the time axis, in pixels, of the first diagram step at or after the trace record
+    /// with this index.
     #[must_use]
     pub fn position_of(&self, record: usize) -> Option<f64> {
         let step =

@@ -1,4 +1,4 @@
-//! The writer's notes: a row of boxes below the lanes, or boxes between the steps if time runs downwards.
+//! Draws the author's notes as a row of boxes below the lanes, or as boxes between the steps in a vertical diagram.
 
 use super::super::parts::{rect, text, way};
 use super::Sequence;
@@ -10,13 +10,13 @@ use crate::view::sequence::{Diagram, StoryNote};
 
 const FONT: f64 = 12.0;
 const LINE: f64 = 15.0;
-/// The room around the text in a box, and between two boxes.
+/// The padding around the text in a box.
 const PADDING: Point = (6.0, 3.0);
 const GAP: f64 = 6.0;
-/// The least and the greatest width for a box.
+/// The minimum and maximum width of a box.
 pub(super) const WIDTH: (f64, f64) = (130.0, 420.0);
 
-/// Breaks the notes into lines, so that `columns` of them fit side by side in a width.
+/// Wraps the notes' text so that `columns` notes fit side by side in `width`.
 pub(super) fn wrap(diagram: &mut Diagram, width: f64, columns: usize) {
     let room = ((width - GAP) / columns.max(1) as f64).min(WIDTH.1) - GAP - 2.0 * PADDING.0;
     for note in &mut diagram.notes {
@@ -32,26 +32,28 @@ pub(super) fn size(note: &StoryNote) -> Point {
     (width + 2.0 * PADDING.0, LINE * note.lines.len() as f64 + 2.0 * PADDING.1)
 }
 
-/// The height of the row of boxes.
+/// Returns the height of the row of note boxes below the lanes, or 0 if there are no notes.
 pub(super) fn row_height(diagram: &Diagram) -> f64 {
     diagram.notes.iter().map(|note| size(note).1 + 4.0).fold(0.0, f64::max)
 }
 
 impl Sequence {
-    /// The point on the strip that a note is about: the middle of its message, or its time on the first lane.
+    /// Returns the point on the unwrapped diagram that a note refers to. This is on its message's arrow, or at its
+    /// time on the first lane.
     fn anchor(&self, note: &StoryNote) -> Point {
         let ends = note.arrow.map(|arrow| self.ends(&self.diagram.arrows[arrow]));
         let time = (self.layout.places[note.step].arrive, self.frame.lane(0) - 10.0);
-        // Half a lane before the receiver, the point cannot be mistaken for an event on a lane between.
+        // Put the anchor half a lane before the receiver, so that it is not mistaken for an event on an
+        // intermediate lane.
         ends.map_or(time, |(from, to)| {
             let half = self.frame.pitch / 2.0 / (to.1 - from.1).abs();
-            // A flat arrow ends under the receiver's mark, so its point is near the sender.
+            // A flat arrow ends under the receiver's marker, so put its anchor near the sender.
             let is_flat = self.frame.is_upright && self.diagram.is_brief;
             along(from, to, if is_flat { half.min(0.5) } else { (1.0 - half).max(0.5) })
         })
     }
 
-    /// Each note with its anchor and its box in the picture.
+    /// Returns each note with its anchor and box, in image coordinates.
     fn boxes(&self) -> Vec<(&StoryNote, Point, Rect)> {
         let (frame, mut boxes) = (&self.frame, Vec::new());
         let mut notes: Vec<_> = self.diagram.notes.iter().map(|note| (note, self.anchor(note))).collect();
@@ -74,7 +76,7 @@ impl Sequence {
         boxes
     }
 
-    /// The callout lines, which run below all texts, and the boxes.
+    /// Draws the notes. Returns the callout lines, which go behind all text, and the boxes.
     pub(super) fn notes(&self) -> (Vec<Shape>, Vec<Shape>) {
         let draw = |(note, anchor, area): (&StoryNote, Point, Rect)| {
             let end = area.nearest(anchor);

@@ -1,4 +1,4 @@
-//! Turns a diagram that is laid out into shapes.
+//! Converts a laid-out sequence diagram into shapes.
 
 use super::super::parts::{rect, squeezed, text, tie, way};
 use super::super::{Drawing, Sight, Target};
@@ -11,12 +11,13 @@ use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, direction, dista
 use crate::view::sequence::{Arrow, ArrowStyle, Divider, Heading, MarkKind, Note, Step};
 use std::ops::Range;
 
-/// What stands out while the rest is dimmed.
+/// The part of the diagram that is highlighted while the rest is dimmed.
 pub(super) enum Focus {
     Everything,
-    /// The steps that happened before the chosen one.
+    /// Highlights what led to the selected event. Holds one flag per diagram step, which is set if the step
+    /// causally precedes that event.
     Past(Vec<bool>),
-    /// The round with this heading.
+    /// Highlights one protocol round, given as an index into the diagram's headings.
     Round(usize),
 }
 
@@ -25,7 +26,8 @@ fn dimmed(is_dimmed: bool, shape: Shape) -> Shape {
 }
 
 impl Sequence {
-    /// The shapes of a part of the strip, which is given in pixels. The names of the lanes and the key are separate.
+    /// Draws the `visible` range of the unwrapped diagram, given in pixels. The legend is drawn separately, as are
+    /// the lane names unless the diagram wraps.
     #[must_use]
     pub fn draw(&self, sight: &Sight, visible: Range<f64>) -> Drawing {
         let (diagram, places) = (&self.diagram, &self.layout.places);
@@ -68,7 +70,7 @@ impl Sequence {
             }
             let is_dimmed = matches!(&focus, Focus::Past(past) if !past[index]);
             match step.divider {
-                // Its words stand among the lanes, where arrows would strike them through.
+                // The divider's text lies among the lanes, so draw it on top of the arrows.
                 Some(divider @ Divider::Violation) if self.frame.is_upright => {
                     over.push(self.divider(step, place, divider))
                 }
@@ -102,13 +104,13 @@ impl Sequence {
         round.map(Focus::Round).or_else(step).unwrap_or(Focus::Everything)
     }
 
-    /// An area of the strip as one of the picture.
+    /// Converts an area on the unwrapped diagram to image coordinates.
     pub(super) fn shown(&self, area: &Rect) -> Rect {
         let row = self.frame.row_of(area.left() + 1.0);
         Rect::at(self.frame.point_in(row, area.x, area.y), self.frame.oriented(area.w, area.h))
     }
 
-    /// Where the box of a round begins and ends along time.
+    /// Returns the start and end of a round's box along the time axis.
     fn extent(&self, index: usize) -> Point {
         let (headings, places) = (&self.diagram.headings, &self.layout.places);
         let (heading, last) = (&headings[index], &places[headings[index].steps.1]);
@@ -126,7 +128,7 @@ impl Sequence {
         (start, next.filter(|next| *next >= least - 2.0).unwrap_or(end).min(end).min(row_end))
     }
 
-    /// Where the box of a round begins and ends across time.
+    /// Returns the start and end of a round's box across the time axis.
     fn breadth(&self, heading: &Heading) -> Point {
         let (frame, margin) = (&self.frame, RADIUS + 5.0);
         match (frame.is_upright, heading.is_opposite) {
@@ -163,7 +165,7 @@ impl Sequence {
         Shape::group(format!("hue-{}", heading.hue), shapes)
     }
 
-    /// The lanes, with the times in which their nodes lead or are down.
+    /// Draws the lanes, with bands for the periods in which a node is the leader or is down.
     fn lanes(&self, is_figure: bool) -> Shape {
         let (frame, layout, mut shapes) = (&self.frame, &self.layout, Vec::new());
         let end = if frame.wraps { frame.row_start(layout.rows) - 0.5 } else { layout.end.max(frame.view) };
@@ -196,7 +198,7 @@ impl Sequence {
         Shape::group("", shapes)
     }
 
-    /// The names of the lanes, in every row.
+    /// Draws the lane names in every row.
     #[must_use]
     pub fn names(&self) -> Shape {
         let (frame, lanes, mut shapes) = (&self.frame, &self.diagram.lanes, Vec::new());
@@ -231,7 +233,7 @@ impl Sequence {
         Shape::group("", shapes)
     }
 
-    /// The ends of an arrow on the strip.
+    /// Returns an arrow's endpoints on the unwrapped diagram.
     pub(super) fn ends(&self, arrow: &Arrow) -> (Point, Point) {
         let (steps, places, frame) = (&self.diagram.steps, &self.layout.places, &self.frame);
         let from = (places[arrow.from].leave, frame.lane(steps[arrow.from].lane));

@@ -1,4 +1,4 @@
-//! Who can win an election, and which entries survive it.
+//! Determines which servers can win the next Raft election, and which log entries survive it.
 
 use super::super::{Answers, COMMIT, Cell, ELECT, Election, State, cells, listed};
 use super::rivals;
@@ -43,7 +43,7 @@ pub(in super::super) fn answers(state: &State<'_>, voters: Voters) -> Answers {
     answers
 }
 
-/// Says which entries every possible leader has, and which of them are safe.
+/// Adds to the analysis which log entries every possible leader has, and which of them no later election can remove.
 fn describe_entries(state: &State<'_>, winners: NodeSet, answers: &mut Answers) {
     let Some(log) = winners.iter().next().map(|winner| state.log(winner)) else { return };
     let lacking = |position: usize| state.select(|_| true).minus(state.holders(position, log[position]));
@@ -74,7 +74,8 @@ fn describe_entries(state: &State<'_>, winners: NodeSet, answers: &mut Answers) 
     }
 }
 
-/// Marks the entries that a quorum has and a possible leader lacks, as in Figure 8 of the paper, and describes the first.
+/// Marks the entries that are stored on a quorum but missing from a possible leader, as in Figure 8 of the Raft
+/// paper, and describes the first such entry.
 fn describe_risks(state: &State<'_>, winners: NodeSet, answers: &mut Answers) {
     for node in state.scenario.nodes() {
         for (position, term) in state.log(node).iter().enumerate() {

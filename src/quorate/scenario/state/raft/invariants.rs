@@ -1,4 +1,4 @@
-//! The invariants of Raft's terms, votes, leaders and commit indices. The logs have been checked before.
+//! The invariants of Raft's terms, votes, leaders and commit indices. These checks assume that the logs are valid.
 
 use super::super::{COMMIT, Cell, Checked, ELECT, State, cells, listed, violation};
 use super::{
@@ -174,7 +174,7 @@ fn check_commit(state: &State<'_>, node: NodeId) -> Checked {
             marked(Vec::new()),
         ));
     };
-    // An entry is committed by itself, or together with a later one (§5.4.2).
+    // An entry is committed either directly, or indirectly through a later entry (§5.4.2).
     let holders = state.holders(position, term);
     let mut later = holders.iter().flat_map(|holder| state.log(holder).iter().enumerate().skip(position));
     if later.any(|(position, term)| *term <= own.term && is_committable(state, position, *term)) {

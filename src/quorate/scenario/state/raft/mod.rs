@@ -14,12 +14,12 @@ pub(super) fn end(log: &[Term]) -> (Term, usize) {
     (log.last().copied().unwrap_or_default(), log.len())
 }
 
-/// The latest term that has an entry or a leader on this node.
+/// Returns the term that a node leads, or else the term of its last log entry.
 fn latest_led(state: &State<'_>, node: NodeId) -> Term {
     if state.node(node).leads { state.node(node).term } else { end(state.log(node)).0 }
 }
 
-/// The terms that had a leader, each once.
+/// Returns the distinct terms that are known to have had a leader.
 fn led_terms(state: &State<'_>) -> Vec<Term> {
     let led = state.nodes.iter().filter(|node| node.leads).map(|node| &node.term);
     let mut terms = Vec::new();
@@ -35,7 +35,7 @@ fn leaders(state: &State<'_>, term: Term) -> NodeSet {
     state.select(|node| state.node(node).leads && state.node(node).term == term)
 }
 
-/// An entry of a term that this node lacks: its holder and its position.
+/// Finds an entry from `term` that `node` lacks. Returns a node that has the entry, and its position.
 fn missing_entry(state: &State<'_>, node: NodeId, term: Term) -> Option<(NodeId, usize)> {
     state.scenario.nodes().find_map(|holder| {
         let position = state.log(holder).iter().rposition(|own| *own == term)?;
@@ -49,7 +49,8 @@ fn is_ahead_of(state: &State<'_>, voter: NodeId, candidate: NodeId, term: Term) 
     last.0 < term && last > end(&log[..log.partition_point(|own| *own < term)])
 }
 
-/// The servers that may have voted for a candidate in a term. Nothing is known about those that have moved on.
+/// Returns the servers that may have voted for a candidate in a term. This includes all servers in later terms,
+/// whose votes are unknown.
 fn past_voters(state: &State<'_>, candidate: NodeId, term: Term) -> NodeSet {
     state.select(|voter| {
         let own = state.node(voter);
@@ -93,12 +94,13 @@ pub(super) fn infer_votes(state: &mut State<'_>) {
     }
 }
 
-/// The servers that lack an entry, but have a later term in their log or lead one.
+/// Returns the servers that lack an entry, but have an entry from a later term or lead a later term.
 fn rivals(state: &State<'_>, position: usize, term: Term) -> NodeSet {
     state.select(|node| latest_led(state, node) > term).minus(state.holders(position, term))
 }
 
-/// Whether an entry looks like one that was committed in its own term: a quorum has it, and so did every later leader.
+/// Returns whether an entry could have been committed in its own term, meaning that a quorum and every later leader
+/// have it.
 fn is_committable(state: &State<'_>, position: usize, term: Term) -> bool {
     state.rule.is_quorum(COMMIT, state.holders(position, term)) && rivals(state, position, term).is_empty()
 }

@@ -1,8 +1,9 @@
-//! Cassandra and ScyllaDB: a request needs as many replicas as its consistency level says (`ConsistencyLevel.blockFor`).
+//! The availability rule for Cassandra and ScyllaDB. A request needs as many replicas as its consistency level
+//! requires (`ConsistencyLevel.blockFor`).
 //!
-//! `NetworkTopologyStrategy` puts the replicas of a data centre on different racks, and repeats racks only as often
-//! as there are too few. The answer is for the worst token range that this allows; with virtual nodes there usually
-//! is one. A client asks a node of its own data centre, which must itself reach the replicas.
+//! `NetworkTopologyStrategy` places a data centre's replicas on different racks, and reuses racks only if there are
+//! too few. Results are for the worst token range that this placement allows, which usually exists when virtual
+//! nodes are used. A client contacts a coordinator in its own data centre, which must reach the replicas directly.
 
 use crate::scenario::{Place, Refusal, Words, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
@@ -21,11 +22,11 @@ pub(in crate::survive) const LEVELS: &[&str] =
 const FACTOR_DEFAULT: u128 = 3;
 const FACTOR_MAX: u128 = 1_000;
 
-/// Some nodes of a data centre.
+/// The size of a set of nodes in one data centre, and the racks that it covers.
 #[derive(Clone, Copy, Default)]
 struct Nodes {
     nodes: u32,
-    /// A bit for each rack that has one of them.
+    /// One bit for each rack that contains one of the nodes.
     racks: u64,
 }
 
@@ -42,7 +43,7 @@ struct DataCentre {
 }
 
 impl DataCentre {
-    /// The replicas that are up, of the token range that has the fewest.
+    /// Returns the number of surviving replicas of the worst-affected token range.
     fn replicas(&self, down: Nodes) -> u128 {
         let (placed, hit) = (self.all.nodes.min(self.factor as u32), down.racks.count_ones());
         let repeats = placed.saturating_sub(self.all.racks.count_ones());
@@ -54,15 +55,15 @@ struct Cassandra {
     centres: [DataCentre; PLACES],
     /// The data centres that should have replicas.
     replicated: Places,
-    /// The data centre of each node, and the bit of its rack.
+    /// For each node, the site index of its data centre and a mask with only its rack's bit set.
     racks: Vec<(usize, u64)>,
     nodes: Weights,
-    /// One of [`LEVELS`].
+    /// One of [`CONSISTENCY_LEVELS`].
     level: &'static str,
     system: System,
 }
 
-/// The replication factor of each place.
+/// Returns the replication factor for each site index.
 pub(in crate::survive) fn factors(cluster: &Cluster) -> Result<[u128; PLACES], Refusal> {
     let mut factors = [0; PLACES];
     let given = cluster.options.get("replication").map(|value| Place::named("options.replication", value));
@@ -111,7 +112,7 @@ pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 impl Cassandra {
-    /// The replicas that are up in each data centre.
+    /// Counts the surviving replicas of the worst-affected token range in each data centre.
     fn replicas(&self, damage: &Damage) -> [u128; PLACES] {
         let mut down = [Nodes::default(); PLACES];
         for node in damage.nodes.iter().filter(|node| **node < self.racks.len() && self.nodes.of(**node) > 0)
@@ -126,7 +127,7 @@ impl Cassandra {
         replicas
     }
 
-    /// What a client at a place has, if it reaches these places.
+    /// Counts the available and required replicas for a client at site `place` that can reach the sites in `reach`.
     fn tally(&self, replicas: &[u128; PLACES], place: usize, reach: Places) -> Tally {
         let reached = |place: usize| if reach >> place & 1 == 1 { replicas[place] } else { 0 };
         let local = |place: usize| Tally::majority(reached(place), self.centres[place].factor);
@@ -152,7 +153,7 @@ impl Cassandra {
         self.level.starts_with("LOCAL_")
     }
 
-    /// Those of these nodes that each take one more replica from the worst token range of a data centre.
+    /// Selects from `nodes` those whose failures each remove another replica from a data centre's worst token range.
     fn of_one_range(&self, place: usize, nodes: Vec<usize>) -> Vec<usize> {
         let centre = &self.centres[place];
         let (mut down, mut order) = (Nodes::default(), Vec::new());
@@ -186,9 +187,9 @@ impl Rule for Cassandra {
         let damage = Damage::of(steps);
         let (up, is_local) = (self.replicas(&damage), self.is_local());
         let clause: Clause = if self.level == "EACH_QUORUM" { weakest } else { replicas };
-        // Nobody asks for a local level where the keyspace has no replicas.
+        // Clients do not use a local consistency level in a data centre without replicas.
         let clients = self.nodes.left(&damage).places & if is_local { self.replicated } else { Places::MAX };
-        // At a level that is not local, clients that reach the same places have the same.
+        // At a non-local level, clients that reach the same sites get the same count.
         let (mut tallies, mut last) = ([Tally::default(); PLACES], None);
         for place in each(clients) {
             let same = last.filter(|last| !is_local && damage.reach(*last) == damage.reach(place));
@@ -220,7 +221,7 @@ impl Rule for Cassandra {
     }
 
     fn sole_holders(&self, steps: &[Step]) -> Option<Vec<usize>> {
-        // A majority of all replicas, or of each data centre, cannot be lost while another is left.
+        // If a majority survives, overall or in each data centre, it overlaps the majority that stored the write.
         let is_weak = !matches!(self.level, "QUORUM" | "EACH_QUORUM" | "ALL");
         let last = steps.last().filter(|last| is_weak && !last.clean)?;
         let damage = Damage::of(std::slice::from_ref(last));

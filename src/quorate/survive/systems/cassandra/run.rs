@@ -1,4 +1,5 @@
-//! Cassandra's model: the version store as one token range, the one that suffers most from the losses.
+//! Simulates Cassandra with the version store protocol. The simulation covers only the token range that the
+//! failures affect most.
 
 use super::rule::factors;
 use crate::model::{COPIES, Expr, Key, NodeId, SettingValue, Time};
@@ -7,8 +8,9 @@ use crate::sim::ClientPlan;
 use crate::survive::model::{Cluster, Step};
 use crate::survive::simulation::{Cast, LAG, SETTLE, in_every_group, plain, reason};
 
-/// The version store, in which only the replicas that the consistency level counts have a vote. If
-/// `holders` are to lose a write, they are replicas too, and a second client writes through the first of them.
+/// Builds a version store scenario in which only the replicas that count towards the consistency level have a vote.
+/// To show a lost write, the nodes in `holders` become replicas too, and a second client writes through the first
+/// of them.
 pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize]) -> Result<Scenario, Words> {
     let finding = cluster.checked_rule().map_err(reason)?.judge(steps);
     let factors = factors(cluster).map_err(reason)?;
@@ -17,7 +19,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
     let is_up = |node: &usize| cluster.nodes[*node].started && !lost.contains(node);
     let place = |node: &usize| cluster.nodes[*node].place();
     let nodes = || 0..cluster.nodes.len();
-    // The client asks a node that stays up, in the data centre that the row is about.
+    // The client connects to a node that stays up, in the data centre that the table row describes.
     let fitness = |node: &usize| {
         let is_served = finding.serving >> place(node) & 1 == 1;
         (is_up(node), finding.from == Some(place(node)), is_served, factors[place(node)] > 0)
@@ -51,7 +53,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
         })?);
         run.quorums =
             Some(Quorums::Rules(run.spec().phases.iter().map(|phase| (phase.id, rule.clone())).collect()));
-        // A written rule needs a copy on every node.
+        // An explicit quorum expression requires a replica on every node.
         (copies, run.weights) = (cluster.nodes.len(), vec![1; cluster.nodes.len()]);
     }
     run.settings.set(COPIES, SettingValue::Number(copies as u32));
@@ -68,7 +70,8 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], holders: &[usize])
     Ok(run)
 }
 
-/// The replicas among some nodes, the first ones first: one on each rack, and more only if there are too few racks.
+/// Chooses `factor` replicas from `nodes`, preferring earlier nodes. A rack gets more than one replica only if
+/// there are too few racks.
 fn replicas(cluster: &Cluster, nodes: Vec<usize>, factor: usize) -> Vec<usize> {
     let mut racks = std::collections::BTreeSet::new();
     let (first, again): (Vec<_>, _) =

@@ -1,4 +1,4 @@
-//! What the CometBFT importer may have to assume.
+//! The assumptions that the CometBFT importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::facts::Fact;

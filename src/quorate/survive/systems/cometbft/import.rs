@@ -1,6 +1,7 @@
-//! CometBFT's `genesis.json`, also as the Cosmos SDK writes it, and the answers of `/genesis` and `/validators`.
+//! Imports CometBFT's `genesis.json`, including the Cosmos SDK variant, and the responses of `/genesis` and
+//! `/validators`.
 //!
-//! Nearly all of a large genesis file is accounts. They are passed over while parsing, and never held in memory.
+//! A large genesis file consists mostly of accounts. The parser skips them, so they are never held in memory.
 
 use super::facts;
 use crate::quorum::Stake;
@@ -18,7 +19,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// The keys that lead to validators or describe them. The values of all others are dropped, at any depth.
+/// The JSON keys that contain or describe validators. The values of all other keys are dropped, at any depth.
 #[rustfmt::skip]
 const KEPT: [&str; 35] = [
     "result", "genesis", "consensus", "validators", "address", "name", "power", "voting_power", "total", "pagination",
@@ -27,8 +28,9 @@ const KEPT: [&str; 35] = [
     "ccvconsumer", "provider", "initial_val_set", "signed_header", "commit", "signatures", "validator_address",
 ];
 
-/// Where validators are listed with their powers; the first list that has any counts. A consumer chain of Interchain
-/// Security has those of its provider, and the validators of its own staking module only govern.
+/// The JSON paths that may list validators with their voting powers. The first non-empty list is used. An
+/// Interchain Security consumer chain uses its provider's validators, because those in its own staking module only
+/// take part in governance.
 const LISTS: [&str; 4] = [
     "validators",
     "consensus.validators",
@@ -36,13 +38,14 @@ const LISTS: [&str; 4] = [
     "app_state.ccvconsumer.initial_val_set",
 ];
 
-/// The greatest number of values that are kept: enough for 10,000 validators.
+/// The maximum number of JSON values that the parser retains, which is enough for 10,000 validators.
 const VALUES_MAX: usize = 200_000;
 
-/// The tokens for one unit of voting power: the SDK's default, and that of chains whose token has 18 decimals.
+/// The number of tokens per unit of voting power: first the SDK's default, then the value for chains whose token
+/// has 18 decimals.
 const POWER_REDUCTIONS: [u128; 2] = [10_u128.pow(6), 10_u128.pow(18)];
 
-/// Reads the validators.
+/// Parses the validator set as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let start = json::start(text).unwrap_or(0);
     let (Pruned(file), mut end) = json::parse_as(text, start)?;
@@ -50,7 +53,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     let genesis = unwrapped(&file);
     let (mut nodes, mut addresses) = (Vec::new(), BTreeMap::new());
     listed(genesis, &mut nodes, &mut addresses)?;
-    // `/validators` answers with at most 100 at a time, so its pages may follow each other.
+    // `/validators` returns at most 100 validators per page, so the input may contain several pages.
     let total = Stake::from_json(genesis.get("total").unwrap_or(&genesis["pagination"]["total"]));
     let total = total.map_or(0, Stake::get);
     while (nodes.len() as u128) < total {
@@ -96,7 +99,7 @@ fn unwrapped(file: &Value) -> &Value {
     ["result", "genesis"].iter().fold(file, |value, key| value.get(key).unwrap_or(value))
 }
 
-/// Adds the validators that are listed with their powers.
+/// Appends the validators that are listed with an explicit voting power to `nodes`.
 fn listed(
     genesis: &Value,
     nodes: &mut Vec<Member>,
@@ -124,11 +127,12 @@ fn listed(
     Ok(())
 }
 
-/// The validators that the SDK's staking module chooses at the start: those with the most tokens.
+/// Returns the candidates with the most tokens, which the SDK's staking module selects as the initial validators.
 fn staked(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
     let mut nodes = candidates(state, report)?;
     let tokens = nodes.iter().fold(0_u128, |sum, node| sum.saturating_add(node.votes.get()));
-    // The reduction is in the chain's program and not in the file. With too small a one, the chain would not start.
+    // The power reduction is compiled into the chain's binary, so it must be guessed. The chain would not start if
+    // the reduction were too small.
     let reduction = POWER_REDUCTIONS[usize::from(tokens / POWER_REDUCTIONS[0] >= Stake::MAX.get())];
     report.assume(&facts::POWER_REDUCTION, &reduction.to_string());
     let all = nodes.len();
@@ -150,7 +154,8 @@ fn staked(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
     Ok(nodes)
 }
 
-/// The validators of the staking module that are not jailed, and those that gentxs create, with their tokens as votes.
+/// Returns the staking module's unjailed validators and the validators created by genesis transactions (gentxs).
+/// Their votes are their token amounts.
 fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal> {
     let candidate = |about: &Value, tokens: &Value, path: String| {
         let mut node = Member::new(about["description"]["moniker"].as_str().unwrap_or_default());
@@ -189,7 +194,7 @@ fn candidates(state: &Value, report: &mut Report) -> Result<Vec<Member>, Refusal
     Ok(nodes)
 }
 
-/// A JSON value with only the [`KEPT`] keys.
+/// A JSON value that contains only the keys in [`RETAINED_KEYS`].
 struct Pruned(Value);
 
 impl<'de> Deserialize<'de> for Pruned {
@@ -198,10 +203,10 @@ impl<'de> Deserialize<'de> for Pruned {
     }
 }
 
-/// The reader of a [`Pruned`]. Its recursion ends at `serde_json`'s limit of 128 levels.
+/// The serde visitor that builds a [`PrunedJson`]. Its recursion is bounded by `serde_json`'s limit of 128 levels.
 #[derive(Clone, Copy)]
 struct Pruner<'a> {
-    /// The number of values that may still be kept.
+    /// The number of JSON values that may still be retained before parsing fails.
     left: &'a Cell<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! The descriptor of CometBFT.
+//! Describes CometBFT for the fault-tolerance analysis: its limits, input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::cometbft);
 

@@ -1,4 +1,4 @@
-//! CometBFT: a block takes ⌊2T/3⌋ + 1 of the total power T (`VoteSet.addVerifiedVote`).
+//! CometBFT's quorum rule. A block needs ⌊2T/3⌋ + 1 of the total voting power T (`VoteSet.addVerifiedVote`).
 //!
 //! Votes spread by gossip, so validators need not reach each other directly.
 
@@ -30,9 +30,11 @@ fn power(who: Words, tally: Tally) -> Words {
     tally.words(who, text!("{who} has {have} of {all} units of voting power and needs {need}"))
 }
 
-/// Validators who can fork the chain: the heaviest, until the others fall into two sides that each have `need` with them.
+/// Returns a set of validators that can fork the chain. Validators are added in descending order of power, until
+/// the others can be split into two sides that each reach `need` with the set's votes.
 ///
-/// The others are dealt to the lighter side, the heaviest first. A better split may exist, so these need not be the fewest.
+/// The split is greedy: each remaining validator, heaviest first, joins the lighter side. A better split may exist,
+/// so the set is not necessarily minimal.
 fn forkers(powers: &Weights, need: u128) -> Option<Vec<usize>> {
     let nodes = powers.heaviest();
     let can_fork = |count: &usize| {
@@ -71,7 +73,7 @@ impl Rule for CometBft {
 
     fn notes(&self, cluster: &Cluster) -> Vec<Words> {
         let Tally { all, need, .. } = self.tally(0);
-        // Two quorums share at least this much, and all of it has signed twice.
+        // Any two quorums share at least this much voting power, all of which must double-sign to cause a fork.
         let fork = 2 * need - all;
         let names = |nodes: Vec<usize>| {
             phrases::all_of(nodes.iter().map(|node| phrases::name(&cluster.nodes[*node].name)).collect())

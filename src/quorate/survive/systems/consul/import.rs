@@ -1,6 +1,7 @@
-//! The output of `consul operator raft list-peers`, and with it those of `autopilot get-config` and `consul members`.
+//! Imports the output of `consul operator raft list-peers`, optionally with that of `autopilot get-config` and
+//! `consul members`.
 //!
-//! Nomad prints the same table. Its rows are left out, or refused if there are no others.
+//! Nomad prints the same table. Nomad's rows are ignored, and the input is rejected if it has no other rows.
 
 use super::facts;
 use crate::scenario::{Refusal, words};
@@ -12,10 +13,10 @@ use crate::survive::model::{Cluster, Member, System};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// The settings of autopilot that are modelled.
+/// The autopilot settings that the analysis models.
 const SETTINGS: [&str; 2] = ["CleanupDeadServers", "MinQuorum"];
 
-/// The settings with which Consul Enterprise promotes and demotes servers by itself, unless they are empty.
+/// The settings that, when non-empty, make Consul Enterprise promote and demote servers automatically.
 const TAGS: [&str; 2] = ["RedundancyZoneTag", "UpgradeVersionTag"];
 
 /// The autopilot settings that only affect when a server counts as healthy or is promoted.
@@ -28,7 +29,7 @@ const LAG_MAX: u64 = 250;
 /// The name of a server that is still in the Raft configuration, but no longer a known member.
 const STALE: &str = "(unknown)";
 
-/// A server, as it is listed.
+/// A row of `consul operator raft list-peers`, which describes one server.
 struct Peer<'a> {
     node: &'a str,
     id: &'a str,
@@ -46,24 +47,26 @@ struct Agent<'a> {
 }
 
 impl Peer<'_> {
-    /// Whether an agent is this server. `members -wan` appends the data centre, and another may use the same names.
+    /// Returns whether the agent is this server. If the names differ by a suffix, the addresses must match too,
+    /// because `members -wan` appends the data centre and another data centre may use the same names.
     fn is(&self, Agent { node, address, .. }: &Agent<'_>) -> bool {
         *node == self.node || hosts::is_same(node, self.node) && hosts::is_same(address, self.address)
     }
 
-    /// Whether this is a server of Nomad: by the default ports, or else by the command or Nomad's default region.
+    /// Returns whether this is a Nomad server rather than a Consul server. It checks for either product's default
+    /// port first, and then for a pasted Nomad command or a name ending in `.global`.
     fn is_of_nomad(&self, asks_nomad: bool) -> bool {
         self.address.ends_with(":4647")
             || !self.address.ends_with(":8300") && (asks_nomad || self.node.ends_with(".global"))
     }
 }
 
-/// Whether a text has a row of the table.
+/// Returns whether the text contains a row of the `list-peers` table.
 pub(super) fn is_list(text: &str) -> bool {
     lines(text).any(|line| peer(line.text).is_some())
 }
 
-/// Reads the servers.
+/// Parses the servers and the autopilot settings as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let (mut lists, mut settings, mut agents) = (Lists::new(), Vec::new(), Vec::new());
     let (mut is_in_table, mut asks_nomad, mut first_of_nomad) = (false, false, None);
@@ -116,7 +119,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
         let found = words!("a Nomad server, which Quorate does not model");
         return Err(refuse_line(number, words!("a Consul server"), found));
     }
-    // Settings above the last of several lists may be those of another cluster.
+    // If there are several lists, settings above the last list may belong to another cluster.
     settings.retain(|(line, _)| !is_replaced || Some(line.number) > start);
     settings.iter().for_each(|(line, _)| report.account(*line));
     if !settings.iter().any(|(_, (name, _))| name == "cleanup_dead_servers") {
@@ -129,7 +132,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(Cluster { options, ..Cluster::new(System::Consul, servers(&peers, &agents, report)?) })
 }
 
-/// The first row below a comment or a label, such as `dc2:`, within a list.
+/// Returns the first row that follows a comment or a label, such as `dc2:`, in the middle of the peer list.
 fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
     let first = peers.first()?.0.number;
     let label = lines(text)
@@ -137,7 +140,7 @@ fn below_label<'a>(text: &str, peers: &List<'a, Peer<'a>>) -> Option<Line<'a>> {
     peers.iter().map(|(line, _)| *line).find(|line| line.number > label.number)
 }
 
-/// The nodes of one list.
+/// Converts a peer list to cluster members, and marks unhealthy servers as down.
 fn servers(
     peers: &List<'_, Peer<'_>>,
     agents: &[Agent<'_>],
@@ -187,7 +190,7 @@ fn option(line: Line<'_>, key: &str, value: &str) -> Result<(String, Value), Ref
     }
 }
 
-/// Reads `node id address state voter`, and passes over the columns that later versions have added.
+/// Parses a row of the form `node id address state voter`, ignoring the extra columns of later Consul versions.
 fn peer(line: &str) -> Option<Peer<'_>> {
     let words: Vec<&str> = line.split_whitespace().take(5).collect();
     let [node, id, address, state @ ("leader" | "follower"), voter] = words[..] else { return None };

@@ -1,4 +1,4 @@
-//! The descriptor of Consul.
+//! Describes Consul for the fault-tolerance analysis: its options, input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::consul);
 
@@ -46,7 +46,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     model: Model::new(run::of),
 };
 
-/// The setting `min_quorum` of Consul's autopilot, unless that removes no servers.
+/// Returns autopilot's `min_quorum` setting, or `None` if autopilot does not remove dead servers.
 fn autopilot(cluster: &Cluster) -> Result<Option<u128>, Refusal> {
     let options = Options(cluster);
     let removes = match cluster.options.get("cleanup_dead_servers") {

@@ -13,7 +13,7 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Re
     voting("raft", &stakes(cluster))
 }
 
-/// Whether the answer after any of these steps would differ if the losses had come at once.
+/// Returns whether the outcome after any of the steps would differ if the failures so far had been simultaneous.
 fn needs_order(cluster: &Cluster, steps: &[Step]) -> bool {
     (2..=steps.len()).map(|count| &steps[..count]).any(|steps| {
         let at_once = Step::lose(steps.iter().flat_map(|step| step.losses.clone()).collect());

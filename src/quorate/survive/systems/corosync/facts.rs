@@ -1,4 +1,4 @@
-//! What the corosync importer may have to assume.
+//! The assumptions that the corosync importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::Cluster;

@@ -1,4 +1,5 @@
-//! `corosync.conf`: its `nodelist` and its `quorum` section, with the defaults of `votequorum_readconfig`.
+//! Imports the `nodelist` and `quorum` sections of `corosync.conf`, using the defaults of corosync's
+//! `votequorum_readconfig`.
 
 use super::facts;
 use crate::scenario::{Refusal, words};
@@ -11,16 +12,15 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
-/// The greatest depth of sections. corosync's own go three deep.
+/// The maximum nesting depth of sections. corosync itself uses three levels.
 const DEPTH_MAX: usize = 8;
 
-/// The greatest number of nodes.
 const NODES_MAX: u64 = System::Corosync.nodes_max() as u64;
 
-/// The greatest node id that is kept. Greater ones are usually IPv4 addresses, written as one number.
+/// The largest node ID that is imported unchanged. Larger IDs are usually IPv4 addresses written as one number.
 const ID_MAX: u64 = 999;
 
-/// The settings that bear on the quorum, and have no effect outside of their sections.
+/// The settings that affect the quorum, but only if they appear in the correct section.
 #[rustfmt::skip]
 const SETTINGS: [&str; 14] = [
     "two_node", "wait_for_all", "last_man_standing", "last_man_standing_window", "auto_tie_breaker",
@@ -31,30 +31,30 @@ const SETTINGS: [&str; 14] = [
 /// A `key: value` line, or the opening of a section.
 struct Entry<'a> {
     line: Line<'a>,
-    /// The sections and the key, such as `quorum.device.votes`.
+    /// The enclosing sections and the key, joined by dots, such as `quorum.device.votes`.
     path: String,
-    /// Nothing for a section.
+    /// The setting's value, or `None` if the line opens a section.
     value: Option<&'a str>,
 }
 
-/// The nodes, with their ids as they stand in the file.
+/// The nodes, with their IDs as they appear in the file.
 #[derive(Default)]
 pub(super) struct Nodelist {
-    /// A quorum device may be the last, and has no id.
+    /// The nodes. The last node may be a quorum device, which has no ID.
     pub nodes: Vec<Member>,
     pub ids: Vec<u64>,
     /// The addresses of each node, separated by commas.
     pub addresses: Vec<String>,
-    /// Whether the ids are only the places in the list, as the file does not tell the real ones.
+    /// Whether the IDs are just positions in the list, because the file does not give the real IDs.
     pub is_guessed: bool,
 }
 
-/// Whether a text has one of corosync's sections.
+/// Returns whether the text contains a `totem`, `nodelist` or `quorum` section.
 pub(super) fn is_config(text: &str) -> bool {
     lines(text).any(|line| matches!(section(line.text), Some("totem" | "nodelist" | "quorum")))
 }
 
-/// Reads the cluster. A quorum device is its last node.
+/// Parses `corosync.conf` as a cluster. The quorum device, if any, becomes the last node.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let entries = entries(text)?;
     for entry in &entries {
@@ -94,7 +94,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(cluster)
 }
 
-/// The entries of the last of several files. A file has one `nodelist`, and the next begins where a section is repeated.
+/// Returns the entries of the last file if several files were pasted. Each file has one `nodelist`, and a repeated
+/// section starts the next file.
 fn last_file<'a>(mut entries: Vec<Entry<'a>>, report: &mut Report) -> Vec<Entry<'a>> {
     let lists: Vec<_> = (0..entries.len()).filter(|at| entries[*at].path == "nodelist").collect();
     let [.., earlier, last] = lists[..] else { return entries };
@@ -108,7 +109,7 @@ fn last_file<'a>(mut entries: Vec<Entry<'a>>, report: &mut Report) -> Vec<Entry<
 }
 
 impl Entry<'_> {
-    /// Whether this looks as if it bore on the quorum, and stands where it is not read.
+    /// Returns whether this entry looks like a quorum setting but appears in a section where corosync ignores it.
     fn is_stray(&self) -> bool {
         match self.path.strip_prefix("nodelist.node.") {
             Some(key) => !(matches!(key, "name" | "nodeid" | "quorum_votes") || key.ends_with("_addr")),
@@ -118,7 +119,8 @@ impl Entry<'_> {
     }
 }
 
-/// Moves the refusal of an option or of the device's votes from the cluster's document to the line in the file.
+/// Rewrites an error about an option or the device's votes so that it points to a line of `corosync.conf` instead
+/// of a JSON path.
 fn at_its_line(refusal: Refusal, entries: &[Entry<'_>], device: usize) -> Refusal {
     let votes = (refusal.path == format!("nodes[{device}].votes")).then_some("device.votes");
     let key = refusal.path.strip_prefix("options.").or(votes);
@@ -126,7 +128,7 @@ fn at_its_line(refusal: Refusal, entries: &[Entry<'_>], device: usize) -> Refusa
     line.refuse(refusal.expected)
 }
 
-/// The value of a setting of the `quorum` section as an option, if it is one.
+/// Converts a setting in the `quorum` section to the value of a cluster option, or returns `None` if it sets no option.
 fn option(
     line: Line<'_>,
     key: &str,
@@ -143,7 +145,7 @@ fn option(
         ("two_node" | "wait_for_all" | "last_man_standing" | "auto_tie_breaker", _) => {
             (line.whole_number(value)? != 0).into()
         }
-        // corosync takes 0 expected votes for none given.
+        // corosync treats `expected_votes: 0` as unset.
         ("expected_votes", "0") => return Ok(None),
         ("last_man_standing_window" | "expected_votes", _) => line.whole_number(value)?.into(),
         ("auto_tie_breaker_node" | "device.net.tie_breaker", "lowest" | "highest")
@@ -155,10 +157,11 @@ fn option(
     Ok(Some(option))
 }
 
-/// Reports a setting of the `quorum` section that is no option, unless it is harmless.
+/// Reports or rejects a `quorum` setting that has no corresponding cluster option, unless the setting is harmless.
 fn check_other(line: Line<'_>, key: &str, value: &str, report: &mut Report) -> Result<(), Refusal> {
     match (key, value) {
-        // These are the defaults, are read with the device, or change only how it is reached.
+        // These settings have their default values, are parsed with the device, or only affect the connection to
+        // the device.
         ("provider", "corosync_votequorum")
         | ("device.model", "net")
         | ("votes", "1")
@@ -179,7 +182,7 @@ fn check_other(line: Line<'_>, key: &str, value: &str, report: &mut Report) -> R
     Ok(())
 }
 
-/// The quorum device, if there is one.
+/// Parses the quorum device, or returns `None` if there is no usable device.
 fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result<Option<Member>, Refusal> {
     let Some((model, _)) = find(entries, "quorum.device.model").filter(|(_, model)| !model.is_empty()) else {
         if let Some(section) = entries.iter().find(|entry| entry.path == "quorum.device") {
@@ -193,7 +196,7 @@ fn device(entries: &[Entry<'_>], list: &Nodelist, report: &mut Report) -> Result
     let votes = if let Some((line, votes)) = find(entries, "quorum.device.votes") {
         line.whole_number(votes)?.into()
     } else if list.nodes.iter().all(|node| node.votes.get() == 1) {
-        // The default does not depend on the algorithm, though `ffsplit` is made for one vote.
+        // The default does not depend on the algorithm, although `ffsplit` is designed for one vote.
         let votes = list.nodes.len().saturating_sub(1) as u64;
         let algorithm = find(entries, "quorum.device.net.algorithm");
         if let Some((line, "ffsplit")) = algorithm.filter(|_| votes != 1) {
@@ -231,7 +234,7 @@ fn nodelist(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refu
         }
         let id = match field("nodeid") {
             Some((line, id)) => Some(line.whole_number(id)?),
-            // corosync 2 makes a missing id from the IPv4 address.
+            // corosync 2 derives a missing ID from the IPv4 address.
             None => address.parse().ok().map(|address: Ipv4Addr| address.to_bits().into()),
         };
         if id.is_some() && ids.contains(&id) {
@@ -254,7 +257,7 @@ fn nodelist(entries: &[Entry<'_>], report: &mut Report) -> Result<Nodelist, Refu
     Ok(Nodelist { nodes, ids, addresses, is_guessed })
 }
 
-/// The number of nodes of a multicast cluster, of which the file tells only the votes.
+/// Infers the number of nodes from `expected_votes` for a multicast cluster, which has no `nodelist`.
 fn unlisted(entries: &[Entry<'_>]) -> Result<usize, Refusal> {
     let Some((line, votes)) = find(entries, "quorum.expected_votes") else {
         let expected = words!("a `corosync.conf` with a `nodelist` or `expected_votes`");
@@ -273,10 +276,10 @@ fn unlisted(entries: &[Entry<'_>]) -> Result<usize, Refusal> {
 }
 
 impl Nodelist {
-    /// The nodes with their final ids and names.
+    /// Returns the nodes with their final IDs and names.
     pub fn named(&self, report: &mut Report) -> Vec<Member> {
         let mut nodes = self.nodes.clone();
-        // A cluster need not state ids that are the nodes' numbers in the list.
+        // IDs are omitted if they equal the nodes' positions in the list.
         if self.ids.iter().zip(1..).any(|(&id, number)| self.public_id(id) != number) {
             nodes.iter_mut().zip(&self.ids).for_each(|(node, id)| node.id = Some(self.public_id(*id)));
         }
@@ -288,25 +291,27 @@ impl Nodelist {
         nodes
     }
 
-    /// The id itself, or its rank if ids may be addresses. Only their order breaks ties.
+    /// Returns the ID unchanged, or its rank if the IDs might reveal IP addresses. Tie-breaking depends only on the
+    /// order of the IDs.
     fn public_id(&self, id: u64) -> u64 {
         let are_small = self.ids.iter().all(|&id| id <= ID_MAX);
         if are_small { id } else { self.ids.iter().filter(|&&other| other <= id).count() as u64 }
     }
 }
 
-/// The last setting with this path, which is the one that counts.
+/// Returns the line and value of the last setting with this path, because later settings override earlier ones.
 fn find<'a>(entries: &[Entry<'a>], path: &str) -> Option<(Line<'a>, &'a str)> {
     entries.iter().rev().find_map(|entry| Some((entry.line, entry.value.filter(|_| entry.path == path)?)))
 }
 
-/// The name of the section that a line opens.
+/// Returns the name of the section that the line opens, if any.
 fn section(line: &str) -> Option<&str> {
     let name = uncommented(line).strip_suffix('{')?.trim_end();
     (name.len() <= 64 && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')).then_some(name)
 }
 
-/// A line without its comment. corosync takes only whole lines for comments, but guides annotate settings.
+/// Removes a trailing `#` comment. corosync supports only whole-line comments, but tutorials often annotate
+/// settings this way.
 fn uncommented(line: &str) -> &str {
     line.split('#').next().unwrap_or(line).trim_end()
 }
@@ -319,7 +324,8 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
         let setting =
             content.split_once(':').filter(|(key, _)| !key.contains(['{', '}']) && !content.ends_with('{'));
         if let Some(name) = section(content).filter(|_| open.len() < DEPTH_MAX) {
-            // corosync would take the section for a part of the one above, and then miss a brace at the end.
+            // corosync would nest this section in the previous one, and then report a missing brace at the end of
+            // the file.
             if let Some((_, outer)) =
                 open.last().filter(|(outer, _)| *outer == name || matches!(name, "nodelist" | "quorum"))
             {
@@ -334,7 +340,7 @@ fn entries(text: &str) -> Result<Vec<Entry<'_>>, Refusal> {
         {
             entries.push(Entry { line, path: key.trim().into(), value: Some(value) });
         } else if content.is_empty() || open.is_empty() && setting.is_none() && !content.contains('{') {
-            // Outside of all sections there may be the prompts of a shell.
+            // Text outside all sections is ignored, because it may be a shell prompt.
         } else if let Some((key, value)) = setting {
             entries.push(Entry { line, path: path(key.trim()), value: Some(value.trim()) });
         } else {

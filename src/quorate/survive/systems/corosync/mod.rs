@@ -1,4 +1,4 @@
-//! The descriptor of corosync.
+//! Describes corosync for the fault-tolerance analysis: its options, input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::corosync);
 

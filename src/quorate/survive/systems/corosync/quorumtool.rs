@@ -1,6 +1,6 @@
-//! The output of `corosync-quorumtool`, which `pvecm status` and `pcs quorum status` pass on.
+//! Imports the output of `corosync-quorumtool`, which `pvecm status` and `pcs quorum status` also print.
 //!
-//! It lists only the nodes that are present, so it is read only if their votes are all that are expected.
+//! The output omits absent nodes, so it is accepted only if the listed nodes have all the expected votes.
 
 use super::facts;
 use super::import::Nodelist;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 /// The node id under which the quorum device is listed.
 const DEVICE_ID: u64 = 0;
 
-/// The flags that stand for options.
+/// Maps each flag in the output to the name of its cluster option.
 const OPTIONS: [(&str, &str); 4] = [
     ("2Node", "two_node"),
     ("WaitForAll", "wait_for_all"),
@@ -32,21 +32,21 @@ const LABELS: [&str; 19] = [
     "Highest expected", "Total votes", "Quorum", "Flags", "Membership information",
 ];
 
-/// A row of the table of members.
+/// A row of the membership table.
 struct Row<'a> {
     id: u64,
     votes: u64,
     name: &'a str,
-    /// Whether it is a device that does not cast its votes.
+    /// Whether the row describes a quorum device that is not casting its votes.
     is_withheld: bool,
 }
 
-/// Whether a text has the table of members, or the votes above it.
+/// Returns whether the text contains the membership table or an `Expected votes` field.
 pub(super) fn is_status(text: &str) -> bool {
     lines(text).any(|line| is_header(line.text) || field(line.text, "Expected votes").is_some())
 }
 
-/// Accounts for status output that accompanies a configuration, if both have the same votes and flags.
+/// Marks status output that was pasted with a configuration as understood, if both have the same votes and flags.
 pub(super) fn account_if_consistent(
     text: &str,
     configured: &Cluster,
@@ -66,7 +66,7 @@ pub(super) fn account_if_consistent(
     Ok(())
 }
 
-/// Rejects a status without a quorum, with fewer than these votes, or in which a node lacks the device's vote.
+/// Rejects status output that shows no quorum, a total below `votes`, or a node that lacks the quorum device's vote.
 fn check_health(text: &str, votes: u128) -> Result<(), Refusal> {
     let is_degraded = |line: &Line<'_>| match line.text.split_whitespace().collect::<Vec<_>>()[..] {
         ["Quorate:", answer] => answer == "No",
@@ -87,7 +87,7 @@ fn account(text: &str, report: &mut Report) {
     }
 }
 
-/// Reads the cluster. A quorum device is its last node.
+/// Parses the status output as a cluster. The quorum device, if any, becomes the last node.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     account(text, report);
     let (mut lists, mut is_in_table) = (Lists::new(), false);
@@ -156,7 +156,7 @@ fn options(line: Line<'_>, flags: &str, report: &mut Report) -> Result<Map<Strin
             None => report.flag(line),
         }
     }
-    // The flags are those in effect, so `two_node` implies nothing here.
+    // The output lists the effective flags, so `two_node` does not imply `wait_for_all` here.
     if options.contains_key("two_node") {
         options.entry("wait_for_all").or_insert(false.into());
     }
@@ -167,13 +167,14 @@ fn is_header(line: &str) -> bool {
     line.split_whitespace().take(2).eq(["Nodeid", "Votes"])
 }
 
-/// The value of `Key: value`.
+/// Returns the value of a `Key: value` line if its key is `wanted`.
 fn field<'a>(line: &'a str, wanted: &str) -> Option<&'a str> {
     let (key, value) = line.split_once(':')?;
     key.split_whitespace().eq(wanted.split(' ')).then_some(value)
 }
 
-/// Reads `id votes [state of the device] name [(local)]`. A device that does not vote has 0, and then `(votes N)`.
+/// Parses a row of the form `id votes [device state] name [(local)]`. A device that is not voting shows 0 votes,
+/// and its row ends in `(votes N)`.
 fn row(line: &str) -> Option<Row<'_>> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let [id, votes, rest @ ..] = words.as_slice() else { return None };

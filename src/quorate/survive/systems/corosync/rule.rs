@@ -1,8 +1,10 @@
-//! corosync's votequorum: more than half of the expected votes (`calculate_quorum`, `are_we_quorate`).
+//! corosync's quorum rule. votequorum requires more than half of the expected votes (`calculate_quorum`,
+//! `are_we_quorate`).
 //!
-//! The members of a ring must all reach each other. Where only some do, the membership protocol decides who is left
-//! out, and the answer is open. A quorum device is no member: it gives its votes to one of the sides that reach it
-//! (corosync-qdevice(8)), and only the nodes that reach it count them. Its heuristics are not modelled.
+//! All members of a ring must reach each other. In a partial partition, the membership protocol decides which nodes
+//! to exclude, so the outcome is undetermined. A quorum device is not a member. It gives its votes to one of the
+//! sides that reach it (corosync-qdevice(8)), and only the nodes that reach it count those votes. The device's
+//! heuristics are not modelled.
 
 use super::settings::{self, Settings};
 use crate::scenario::{Refusal, Words, words};
@@ -20,22 +22,23 @@ struct Corosync {
     device: Weights,
     places: Vec<usize>,
     by_id: Vec<usize>,
-    /// The votes of the nodes that are down, which `wait_for_all` has already seen.
+    /// The total votes of the nodes that joined and later went down. They still count towards the `wait_for_all`
+    /// requirement.
     down: u128,
 }
 
-/// The nodes that are up at some places, at some time.
+/// A ring membership, which consists of the nodes at the given sites that have survived the given failures.
 #[derive(Clone)]
 struct Membership {
     damage: Damage,
     places: Places,
 }
 
-/// What the quorate side remembers from one change of membership to the next.
+/// The state that the quorate side carries from one membership change to the next.
 struct Memory {
     expected: u128,
     previous: Membership,
-    /// The last membership with a plain majority, of which the lowest and the highest id are taken.
+    /// The last membership that had a plain majority. The tie-breaker is its node with the lowest or highest ID.
     last_majority: Membership,
 }
 
@@ -52,7 +55,8 @@ pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 impl Corosync {
-    /// The tally of a side with so many members. `two_node` goes by those, and not by the length of the nodelist.
+    /// Returns the vote tally for a side with `members` nodes. `two_node` depends on that count, not on the length
+    /// of the nodelist.
     fn tally(&self, have: u128, expected: u128, members: u128) -> Tally {
         let tally = Tally::majority(have, expected);
         if self.settings.two_node && members <= 2 { Tally { need: 1, ..tally } } else { tally }
@@ -63,13 +67,13 @@ impl Corosync {
         self.members.of(node) > 0 && places >> place & 1 == 1 && !damage.has(node, place)
     }
 
-    /// Whether a side has the first of these nodes that was a member before.
+    /// Returns whether `side` contains the tie-breaker, which is the first of `nodes` that was a member of `before`.
     fn has_first(&self, nodes: &[usize], before: &Membership, damage: &Damage, side: Places) -> bool {
         let first = nodes.iter().find(|node| self.is_member(**node, &before.damage, before.places));
         first.is_some_and(|node| self.is_member(*node, damage, side))
     }
 
-    /// The side to which the quorum device gives its votes, or none.
+    /// Returns the side that receives the quorum device's votes, or the empty set if no side does.
     fn chosen(&self, damage: &Damage, live: Places) -> Places {
         let Some(device) = &self.settings.device else { return 0 };
         let (members, reach) = (self.members.left(damage), damage.reach(self.places[device.node]));
@@ -85,13 +89,13 @@ impl Corosync {
             return false;
         };
         let before = self.members.left(&memory.previous.damage).sum(memory.previous.places);
-        // Those who are gone might be a majority on their own.
+        // The departed members might form a majority on their own.
         let gone = before.saturating_sub(self.members.left(damage).sum(side));
         let among = if self.settings.are_listed { &memory.previous } else { &memory.last_majority };
         gone < tally.need && self.has_first(nodes, among, damage, side)
     }
 
-    /// Judges the sides within `eligible` after a change of membership.
+    /// Determines which of the `eligible` sides are quorate after a membership change.
     fn settle(&self, damage: &Damage, eligible: Places, memory: &Memory) -> Finding {
         let (left, present) = (self.votes.left(damage), self.members.left(damage));
         let live = present.places;
@@ -133,7 +137,7 @@ impl Corosync {
         let now = Membership { damage: damage.clone(), places: finding.serving };
         let members = self.members.left(damage).sum(now.places);
         let has_shrunk = members < self.members.left(&memory.previous.damage).sum(memory.previous.places);
-        // After a tie, the timer of last_man_standing runs only on the side with the lowest id.
+        // After a tie, the `last_man_standing` timer runs only on the side with the lowest ID.
         let recounts = self.settings.last_man_standing
             && has_shrunk
             && (finding.tally.is_met()
@@ -177,8 +181,8 @@ impl Rule for Corosync {
         if self.settings.wait_for_all && finding.tally.have + self.down < expected {
             return Finding::stops(Tally { need: expected, ..finding.tally }, waiting);
         }
-        // A side that has lost its quorum gets it back only if it need not wait for all, and the device turns to it
-        // or it shrinks to two nodes.
+        // A side that has lost its quorum can regain it only if `wait_for_all` is off, and either the quorum device
+        // switches to that side or the side shrinks to two nodes.
         let can_return =
             (self.settings.device.is_some() || self.settings.two_node) && !self.settings.wait_for_all;
         let mut is_open = false;

@@ -7,7 +7,8 @@ use crate::scenario::{Scenario, Words, words};
 use crate::survive::model::{Answer, Cluster, Step};
 use crate::survive::simulation::{Cast, no_weights, ruled, stakes, voting};
 
-/// The most nodes whose sets are all tried, to find the votes that corosync's options amount to.
+/// The maximum cluster size for which all subsets of nodes are enumerated to find weights equivalent to corosync's
+/// options.
 const TRIED_MAX: usize = 10;
 
 pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
@@ -25,7 +26,8 @@ pub(super) fn of(cluster: &Cluster, _: &Cast, steps: &[Step], _: &[usize]) -> Re
     Ok(run)
 }
 
-/// Whether corosync counts as dynamic voting does, whose tie-breaker is the first node.
+/// Returns whether these settings make corosync behave like the dynamic voting protocol, whose tie-breaker is the
+/// first node.
 fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
     let count = cluster.nodes.len();
     let is_plain =
@@ -34,7 +36,8 @@ fn is_dynamic(cluster: &Cluster, settings: &Settings) -> bool {
     settings.last_man_standing && is_plain && is_in_order && cluster.nodes.iter().all(|node| node.started)
 }
 
-/// Whether a run with fixed votes counts the nodes that are left as corosync does, which remembers who was there.
+/// Returns whether a scenario with fixed votes agrees with corosync on whether the surviving nodes are quorate.
+/// They can disagree because corosync remembers earlier memberships.
 fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
     let crashes = |step: &Step| Step::of_nodes(&cluster.lost(std::slice::from_ref(step)));
     let (lost, writes) =
@@ -45,8 +48,9 @@ fn can_show(cluster: &Cluster, run: &Scenario, steps: &[Step]) -> bool {
     can_elect == (writes == Answer::Yes)
 }
 
-/// Raft with the votes that corosync's options amount to: another threshold, or half a vote more for a tie-breaker. The
-/// quorum device counts in every phase, so it is no arbiter here, but a voter that never leads.
+/// Builds a Raft scenario whose votes are equivalent to corosync's options, using a different threshold or an extra
+/// half vote for a tie-breaker. The quorum device counts in every phase, so it is modelled as a voter that never
+/// leads rather than as an arbiter.
 fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
     let count = stakes.len();
     let mut run = if cluster.options.is_empty() && cluster.nodes.iter().all(|node| !node.arbiter) {
@@ -61,7 +65,7 @@ fn votequorum(cluster: &Cluster, stakes: &[Stake]) -> Result<Scenario, Words> {
         started.nodes.iter_mut().for_each(|node| node.started = true);
         let rule = started.checked_rule().map_err(|_| no_weights())?;
         let members = |set: usize| (0..count).filter(move |node| set >> node & 1 == 1);
-        // The device alone is no partition.
+        // The quorum device cannot form a side on its own.
         let sets = (0..1 << count).filter(|set| members(*set).any(|node| !cluster.nodes[node].arbiter));
         let is_quorate = |set: usize| {
             let lost = Step::of_nodes(&members(!set).collect::<Vec<_>>());

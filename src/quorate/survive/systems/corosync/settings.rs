@@ -1,5 +1,5 @@
-//! The options of votequorum as they take effect: corosync switches some off, and does not start with others
-//! (`votequorum_readconfig`).
+//! Computes the effective votequorum options. corosync disables some conflicting options, and refuses to start with
+//! others (`votequorum_readconfig`).
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::refusal;
@@ -9,30 +9,30 @@ use serde_json::Value;
 
 const WINDOW_MS_DEFAULT: u32 = 10_000;
 
-/// The settings in effect.
+/// The effective votequorum settings.
 pub(super) struct Settings {
     pub two_node: bool,
     pub wait_for_all: bool,
     pub last_man_standing: bool,
     pub window_ms: u32,
-    /// With `auto_tie_breaker`, the nodes that break a tie; the first that is a member does.
+    /// The candidate tie-breaker nodes if `auto_tie_breaker` is on. The first candidate that is a member breaks the
+    /// tie.
     pub tie_breakers: Option<Vec<usize>>,
-    /// Whether those are given by id, and not as the lowest or the highest.
+    /// Whether the tie-breakers are listed by ID, rather than given as `lowest` or `highest`.
     pub are_listed: bool,
     pub expected_votes: u128,
     pub device: Option<Device>,
-    /// What was implied or switched off.
+    /// Notes for the user about options that were implied or disabled.
     pub notes: Vec<Words>,
 }
 
-/// A quorum device.
 pub(super) struct Device {
     pub node: usize,
-    /// The nodes in the order in which it prefers their side in a tie.
+    /// The nodes in order of preference. In a tie, the device votes for the side with the most preferred node.
     pub preferred: Vec<usize>,
 }
 
-/// The nodes of the ring, the lowest id first.
+/// Returns the indices of the ring's nodes, sorted by ascending node ID.
 pub(super) fn by_id(cluster: &Cluster) -> Vec<usize> {
     let mut ring: Vec<usize> =
         (0..cluster.nodes.len()).filter(|node| !cluster.nodes[*node].arbiter).collect();
@@ -40,7 +40,8 @@ pub(super) fn by_id(cluster: &Cluster) -> Vec<usize> {
     ring
 }
 
-/// Reads `lowest`, `highest` or node ids, as nodes in their order, and whether they were ids.
+/// Parses an option that is `lowest`, `highest` or a list of node IDs. Returns the nodes in order of preference,
+/// and whether they were listed by ID.
 fn preference(cluster: &Cluster, name: &str) -> Result<(Vec<usize>, bool), Refusal> {
     let ring = by_id(cluster);
     Options(cluster).read(name, (ring.clone(), false), |place| {
@@ -79,7 +80,7 @@ impl Settings {
             window_ms: options.number("last_man_standing_window", WINDOW_MS_DEFAULT, 0, u32::MAX)?,
             tie_breakers: options.flag("auto_tie_breaker")?.then_some(tie_breakers),
             are_listed,
-            // corosync raises the expected votes to those that it has seen.
+            // corosync raises the expected votes to the number of votes that it has seen.
             expected_votes: u128::max(started, if expected == 0 { listed } else { expected }),
             device: None,
             notes: Vec::from_iter(implies_wait.then(|| words!("two_node implies wait_for_all."))),

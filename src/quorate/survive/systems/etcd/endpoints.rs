@@ -1,4 +1,4 @@
-//! The output of `etcdctl endpoint health` and `endpoint status`, in each of their formats.
+//! Parses the output of `etcdctl endpoint health` and `endpoint status` in all output formats.
 
 use super::facts::UNHEALTHY;
 use super::import::{Located, cells, field};
@@ -9,12 +9,13 @@ use crate::survive::input::{Report, json};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The lag, in log entries, above which a member is stale. Members are asked in turn, so some lag is normal.
+/// The lag, in log entries, above which a member is stale. `etcdctl` queries members one at a time, so some lag is
+/// normal.
 const LAG_MAX: u64 = 1_000;
 
 const FAILURES: [&str; 4] = [" is unhealthy", " is unreachable", "Failed to get the status", "no leader"];
 
-/// The result for one endpoint.
+/// The health or status that `etcdctl` reported for one endpoint.
 #[derive(Default)]
 pub(super) struct Check<'a> {
     line: usize,
@@ -25,7 +26,7 @@ pub(super) struct Check<'a> {
     index: Option<u64>,
 }
 
-/// Marks the members that are down or stale.
+/// Marks members as down if the endpoint output shows that they have failed or are stale.
 pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> Result<(), Refusal> {
     let (mut checks, mut commands, mut has_error) = (objects(text, report), BTreeMap::new(), false);
     for line in lines(text) {
@@ -68,7 +69,7 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
     if has_error {
         report.assume(&UNHEALTHY, "");
     }
-    // If a majority runs and all of it reports a status, one member must lead.
+    // If a majority is running and every running voter reports a status, there must be a leader.
     let voters = |is_up| members.iter().filter(|(node, _)| node.started == is_up && !node.learner).count();
     let statuses: BTreeSet<_> = checks.iter().filter_map(|own| own.term.and(Some(own.endpoint))).collect();
     if leaders.is_empty() && voters(true) > voters(false) && statuses.len() >= voters(true) {
@@ -77,11 +78,12 @@ pub(super) fn read(text: &str, members: &mut [Located], report: &mut Report) -> 
     Ok(())
 }
 
-/// Marks the voters that a check omits, because failures go to standard error. Returns false if it cannot tell which.
+/// Marks voters that are missing from the output as down, because `etcdctl` prints failures to standard error.
+/// Returns false if the missing members cannot be identified.
 fn mark_omitted(checks: &[Check<'_>], asks_all: bool, members: &mut [Located], report: &mut Report) -> bool {
     let mut asked = BTreeMap::new();
     checks.iter().for_each(|own| *asked.entry(address(own.endpoint)).or_insert(0) += 1);
-    // By default, only one member is asked.
+    // By default, `etcdctl` queries only one member.
     if asked.len() <= usize::from(!asks_all) {
         return true;
     }
@@ -92,7 +94,8 @@ fn mark_omitted(checks: &[Check<'_>], asks_all: bool, members: &mut [Located], r
     } else if known.len() != asked.len() && !asks_all {
         return known.len() == members.len();
     }
-    // One member may also have been asked alone, so the second-highest count is the number of full checks.
+    // One member may also have been queried separately, so the second-highest count is the number of cluster-wide
+    // checks.
     known.sort_unstable();
     let rounds = known[known.len().saturating_sub(2)];
     for (node, _) in members.iter_mut().filter(|own| replies(own) < Some(rounds) && !own.0.learner) {
@@ -105,7 +108,7 @@ fn address(url: &str) -> &str {
     url.rsplit("://").next().unwrap_or(url).trim_end_matches(['/', ']'])
 }
 
-/// Reads a line of the simple format or of a table.
+/// Parses a line of `-w simple` or `-w table` output.
 pub(super) fn row(Line { number: line, text }: Line<'_>) -> Option<Check<'_>> {
     let has_port =
         |word: &&str| address(word).rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
@@ -125,7 +128,7 @@ pub(super) fn row(Line { number: line, text }: Line<'_>) -> Option<Check<'_>> {
     }
 }
 
-/// Reads `-w json` and `-w fields`.
+/// Parses `-w json` and `-w fields` output.
 fn objects<'a>(text: &'a str, report: &mut Report) -> Vec<Check<'a>> {
     for start in json::starts(text) {
         if let Ok((list, end)) = json::parse_as::<Value>(text, start)

@@ -1,4 +1,4 @@
-//! What the etcd importer may have to assume.
+//! The assumptions that the etcd importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::Cluster;
@@ -14,7 +14,7 @@ pub(super) const NO_LEARNERS: Fact = Fact::named("no-learners", |_| words!("whic
     .open_while(|cluster, _| !cluster.nodes.iter().any(|node| node.learner))
     .otherwise(with_a_learner);
 
-/// By default, etcd allows one learner.
+/// Returns one copy of the cluster per node, in which that node is a learner. By default, etcd allows only one learner.
 fn with_a_learner(cluster: &Cluster, _: &str) -> Vec<Cluster> {
     let demote = |index| cluster.with_nodes(&[index], |node| node.learner = true);
     (0..cluster.nodes.len()).map(demote).collect()

@@ -1,6 +1,6 @@
-//! The output of `etcdctl member list`, in each of its text formats.
+//! Imports the output of `etcdctl member list` in any of its text formats.
 //!
-//! A member that was added and never started has no name yet: that is how `etcdctl` itself tells its status.
+//! A member that was added but never started has an empty name. `etcdctl` itself uses this to detect unstarted members.
 
 use super::{endpoints, facts};
 use crate::scenario::{Refusal, words};
@@ -14,30 +14,30 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The column separators of a table.
 const BARS: [char; 2] = ['|', '│'];
 
-/// A member, as it is listed.
+/// One member in the output of `etcdctl member list`.
 #[derive(Default)]
 struct Row<'a> {
     id: &'a str,
     name: &'a str,
     peer_url: &'a str,
-    /// Its peer and client URLs.
+    /// The member's peer and client URLs.
     urls: Vec<&'a str>,
-    /// Nothing before etcd 3.4, and in the format of v2.
+    /// Whether the member is a learner, or `None` if the output predates etcd 3.4 or uses the v2 format.
     learner: Option<bool>,
-    /// Whether the line above is no member, but a comment or the like.
+    /// Whether the previous line is a comment or other text, rather than another member.
     is_below_text: bool,
 }
 
 /// A member with its peer and client URLs, in that order.
 pub(in crate::survive::systems) type Located = (Member, Vec<String>);
 
-/// Whether a text has a line of a member list.
+/// Returns whether the text contains a row of a member list.
 pub(super) fn is_list(text: &str) -> bool {
     let is_member = |line: &str| line.contains("://") && v3(line).or_else(|| v2(line)).is_some();
     lines(text).any(|line| is_member(line.text)) || has_fields(text)
 }
 
-/// Reads the cluster.
+/// Parses the member list as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     if !is_json(text, &[]) && !has_fields(text) {
         check_fragments(text)?;
@@ -92,8 +92,9 @@ pub(in crate::survive::systems) fn members_with_urls(
     Ok(members)
 }
 
-/// Refuses a repeated id, and notes the first of each sign of a second cluster. A server lists its members by id
-/// (`RaftCluster.Members`) and their peer URLs differ, but people sort lists, group them and redact their hosts.
+/// Rejects duplicate IDs, and warns once about each sign that the list mixes two clusters. etcd sorts members by ID
+/// (`RaftCluster.Members`) and peer URLs are unique. However, deviations are not errors, because users sort, group
+/// and redact their lists.
 fn check_one_cluster(
     rows: &List<'_, Row<'_>>,
     below_empty: Option<Line<'_>>,
@@ -122,7 +123,7 @@ fn check_one_cluster(
     Ok(())
 }
 
-/// The member lists in JSON, by their first lines.
+/// Parses the JSON member lists, keyed by the line number on which each list starts.
 fn json_lists(text: &str, report: &mut Report) -> Result<BTreeMap<usize, Value>, Refusal> {
     let (mut lists, has_urls) = (BTreeMap::new(), text.contains("\"peerURLs\""));
     for start in json::starts(text).filter(|start| has_urls && has_members(&text[*start..])) {
@@ -140,7 +141,7 @@ fn has_members(object: &str) -> bool {
     json::has_any(&json::keys(object), &["members"])
 }
 
-/// Reads a member of `-w json`, which leaves out an empty name and a false `isLearner`.
+/// Parses a member from `-w json` output, which omits an empty name and a false `isLearner`.
 fn json_row(member: &Value) -> Option<Row<'_>> {
     let optional = |key| Some(&member[key]).filter(|value: &&Value| !value.is_null());
     let urls = json::items(&member["peerURLs"]).iter().chain(json::items(&member["clientURLs"]));
@@ -157,7 +158,7 @@ fn incomplete(line: Line<'_>) -> Refusal {
     line.refuse(words!("a complete row of `etcdctl member list`"))
 }
 
-/// The members in all formats. Prompts, headers and borders are passed over.
+/// Parses the member lists in any format, skipping prompts, headers and table borders.
 fn rows<'a>(
     text: &'a str,
     objects: &'a BTreeMap<usize, Value>,
@@ -212,7 +213,7 @@ fn check_fragments(text: &str) -> Result<(), Refusal> {
     for line in lines(text) {
         let (is_row, has_url) =
             (v3(line.text).or_else(|| v2(line.text)).is_some(), line.text.contains("://"));
-        // A member may stand behind a prompt, or the mark of a quotation.
+        // A member's row may follow a shell prompt or a quote marker on the same line.
         let rest = line.text.trim_start_matches(|c| !BARS.contains(&c) && c != ',');
         let is_hidden = has_url && (cells(rest).iter().any(is_status) || line.text.contains("peerURLs="));
         let first = line.text.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty());
@@ -231,7 +232,8 @@ fn check_fragments(text: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Whether a line is a command, or the header of a table or of Ansible's output. The prompt of root may be a bare `#`, like a comment.
+/// Returns whether the line is a command, a table header or a header in Ansible's output. A root prompt may be a
+/// bare `#`, which looks like a comment.
 fn begins_list(line: Line<'_>) -> bool {
     line.is_prompt() || line.text.contains("member list") || is_header(line.text)
 }
@@ -244,7 +246,7 @@ fn is_status(cell: &&str) -> bool {
     matches!(*cell, "started" | "unstarted")
 }
 
-/// The cells between the commas of a line, or between the bars of a table.
+/// Splits a line into cells at commas, or at vertical bars if it is a table row.
 pub(super) fn cells(line: &str) -> Vec<&str> {
     match line.strip_prefix(BARS) {
         Some(inner) => inner.strip_suffix(BARS).unwrap_or(inner).split(BARS).map(str::trim).collect(),
@@ -256,7 +258,7 @@ fn is_id(word: &str) -> bool {
     u64::from_str_radix(word, 16).is_ok()
 }
 
-/// Reads `id, status, name, peer URLs, client URLs[, is learner]`, or the same between the bars of a table.
+/// Parses `id, status, name, peer URLs, client URLs[, is learner]`, or the equivalent table row.
 fn v3(line: &str) -> Option<Row<'_>> {
     let cells = cells(line);
     let [id, "started" | "unstarted", name, rest @ ..] = cells.as_slice() else { return None };

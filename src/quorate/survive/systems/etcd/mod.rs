@@ -1,4 +1,4 @@
-//! The descriptor of etcd.
+//! Describes etcd for the fault-tolerance analysis: its input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::etcd);
 
@@ -43,7 +43,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     model: raft::MODEL,
 };
 
-/// A learner rejects client requests (`isRPCSupportedForLearner`).
+/// etcd's variant of Raft, in which a learner rejects client requests (`isRPCSupportedForLearner`).
 const DIALECT: Dialect = Dialect { learners_serve: false, ..Dialect::new(notes) };
 
 fn notes(_: &Cluster) -> Vec<Words> {

@@ -1,7 +1,7 @@
-//! Follows a cluster through a sequence of failures.
+//! Computes the states that a primary-replica cluster passes through during a sequence of failures.
 //!
-//! Timing decides which replica is promoted and which arbiter leads the others. The rule follows every possibility, and
-//! its answer is definite only if they agree.
+//! Timing decides which replica is promoted and which arbiter leads the others. The analysis explores every
+//! possibility, and gives a definite answer only if they all agree.
 
 use super::{Controller, Net, State, select};
 use crate::model::{NodeId, NodeSet};
@@ -11,14 +11,14 @@ use crate::survive::model::damage::{Damage, NOWHERE};
 use crate::survive::model::{Answer, Attribute, Cluster, Member, Step, System};
 use std::cell::{Ref, RefCell};
 
-/// One possible course of the last step.
+/// One possible change of the cluster's state in response to a failure step.
 #[derive(Clone, Copy)]
 pub(super) struct Transition {
     pub(super) before: State,
     pub(super) after: State,
 }
 
-/// The rule of a primary and its replicas.
+/// The fault-tolerance rule for a system with a primary and replicas.
 pub(in crate::survive) struct Failover {
     pub(super) controller: Box<dyn Controller>,
     pub(super) system: System,
@@ -27,9 +27,10 @@ pub(in crate::survive) struct Failover {
     lost_with: Vec<NodeSet>,
     /// The servers that replicate the data.
     pub(super) servers: NodeSet,
-    /// The first primary.
+    /// The primary before any failure.
     pub primary: NodeId,
-    /// The steps of the latest question, and their history. The next question usually starts with the same steps.
+    /// The failure steps of the latest query and their transitions. They are cached because the next query usually
+    /// starts with the same steps.
     latest: RefCell<(Vec<Step>, Vec<Vec<Transition>>)>,
 }
 
@@ -70,7 +71,7 @@ impl Failover {
         })
     }
 
-    /// The nodes that fail with any of these.
+    /// Returns the nodes that fail together with any of `nodes`.
     pub(super) fn taken_by(&self, nodes: &[usize]) -> NodeSet {
         nodes.iter().filter_map(|node| self.lost_with.get(*node).copied()).fold(NodeSet::EMPTY, NodeSet::or)
     }
@@ -100,7 +101,8 @@ impl Failover {
         }
     }
 
-    /// In a clean shutdown, `draining` is the network over which the primary can send its last writes.
+    /// Computes the transition from `before` to the next stable state. In a clean shutdown, `draining` is the
+    /// network over which the primary can send its last writes.
     fn settle(&self, net: &Net, before: State, draining: Option<&Net>) -> Transition {
         let mut after = self.controller.settle(net, &before);
         let has_drained = draining.is_some_and(|links| links.reach(before.primary).contains(after.primary))
@@ -120,7 +122,8 @@ impl Failover {
         state.verdict.outcome(self.system).writes
     }
 
-    /// Every way in which the cluster can settle from these states. In the first, the first candidate wins.
+    /// Returns the transitions from `states` to each distinct stable state. The first transition is the one in
+    /// which the first eligible replica wins any promotion.
     fn transitions(&self, mut net: Net, states: &[State], draining: Option<&Net>) -> Vec<Transition> {
         let registrations = match self.system.has_controller() {
             true => net.registrations(self.controller.forwards()),
@@ -145,7 +148,7 @@ impl Failover {
         all
     }
 
-    /// The possible transitions at the start, and for each step.
+    /// Returns the possible transitions at start-up, followed by the possible transitions for each failure step.
     pub(super) fn history(&self, steps: &[Step]) -> Ref<'_, [Vec<Transition>]> {
         let (mut known, mut history) = self.latest.take();
         let common = known.iter().zip(steps).take_while(|(known, step)| known == step).count();
@@ -166,7 +169,8 @@ impl Failover {
         Ref::map(self.latest.borrow(), |(_, history)| history.as_slice())
     }
 
-    /// The primary at the start and after each step, if the first candidate always wins.
+    /// Returns the index of the primary at the start and after each failure step, assuming that the first eligible
+    /// replica wins every promotion.
     pub fn primaries(&self, steps: &[Step]) -> Vec<usize> {
         self.history(steps).iter().map(|all| all[0].after.primary.index()).collect()
     }
@@ -175,7 +179,8 @@ impl Failover {
         self.history(steps)[steps.len()].clone()
     }
 
-    /// A node for each running machine, grouped by the effect that their crashes have on writes.
+    /// Returns one node for each running machine. Machines are grouped together if their crashes have the same
+    /// effect on writes.
     pub(super) fn machines(&self) -> Vec<Vec<usize>> {
         let (started, named) = (select(&self.nodes, |node| node.started), self.controller.named());
         let role = |id: NodeId| {
@@ -198,7 +203,7 @@ impl Failover {
         groups
     }
 
-    /// A course of the last step that loses a write.
+    /// Returns a transition that loses a write in the last failure step, if there is one.
     pub(super) fn losing(&self, steps: &[Step]) -> Option<Transition> {
         self.last(steps).into_iter().find(|own| own.after.lost_with.is_some())
     }

@@ -1,7 +1,8 @@
 //! Systems with a primary, replicas, and a separate mechanism that chooses the next primary.
 //!
-//! The first server that runs is the primary. An arbiter is a sentinel, a member of Patroni's store or a Kafka
-//! controller. These clusters are small, so each case is worked out node by node, one step after the other.
+//! The first running server is the primary. An arbiter is a Redis sentinel, a member of Patroni's configuration
+//! store or a Kafka controller. These clusters are small, so the analysis tracks every node through each failure
+//! step.
 
 crate::model::translations!(crate::survive::systems::failover);
 
@@ -21,37 +22,37 @@ use crate::survive::model::finding::{Clause, Tally, Verdict};
 use crate::survive::model::{Loss, Member, phrases};
 use serde_json::Value;
 
-/// The system-specific part of the rule.
+/// The system-specific part of the failover rule.
 pub(super) trait Controller {
-    /// The state in which the cluster settles on this network.
+    /// Returns the stable state that the cluster reaches from `before` with the given connectivity.
     fn settle(&self, net: &Net, before: &State) -> State;
-    /// As `Rule::sentence`.
+    /// Summarises for the user what the system needs to accept writes.
     fn sentence(&self) -> Words;
-    /// As `Rule::notes`.
+    /// Returns explanatory notes about the results.
     fn notes(&self) -> Vec<Words> {
         Vec::new()
     }
-    /// As `Rule::warnings`.
+    /// Returns warnings about the configuration.
     fn warnings(&self) -> Vec<Words> {
         Vec::new()
     }
-    /// How clients are impaired in a state that accepts writes.
+    /// Describes how service is degraded, if at all, in a state that still accepts writes.
     fn impairment(&self, _net: &Net, _state: &State) -> Option<Words> {
         None
     }
-    /// How much a primary loses that has crashed, or is cut off and still runs, in a case with this verdict.
+    /// Describes which writes can be lost under this verdict when the primary crashes, or is cut off but keeps running.
     fn window(&self, is_cut_off: bool, verdict: Verdict) -> Option<Words>;
-    /// As `Rule::remedy`.
+    /// Returns the settings that would prevent lost writes, if there are any.
     fn remedy(&self) -> Option<Remedy>;
-    /// As `Rule::data_caveat`.
+    /// Returns a caveat about durability, if one applies.
     fn data_caveat(&self) -> Option<Words> {
         None
     }
-    /// As `Rule::assumptions`.
+    /// Returns the assumptions on which the results depend.
     fn assumptions(&self) -> Vec<Words> {
         Vec::new()
     }
-    /// As `Rule::tunings`.
+    /// Returns (option name, value) pairs that may improve availability, to be evaluated as recommendations.
     fn tunings(&self) -> Vec<(&'static str, Value)> {
         Vec::new()
     }
@@ -59,32 +60,34 @@ pub(super) trait Controller {
     fn named(&self) -> NodeSet {
         NodeSet::EMPTY
     }
-    /// The conditions under which a primary that shuts down cleanly loses no write.
+    /// Describes the conditions under which a clean shutdown of the primary loses no writes.
     fn drain_condition(&self) -> Option<Words> {
         None
     }
-    /// Whether any member of the arbiters' quorum can serve a server. Otherwise, the server must reach their leader.
+    /// Returns whether any arbiter in the quorum forwards requests to the arbiters' leader. Otherwise, a server
+    /// must reach that leader directly.
     fn forwards(&self) -> bool {
         true
     }
-    /// Whether a primary that stops cleanly first sends what it has to the replicas that it reaches.
+    /// Returns whether a primary sends its remaining writes to the reachable replicas before a clean shutdown.
     fn drains(&self) -> bool {
         true
     }
 }
 
-/// A cluster that has settled.
+/// The stable state of a cluster, after any failover has finished.
 #[derive(Clone, Copy)]
 pub(super) struct State {
     /// The latest primary, which may be down.
     pub primary: NodeId,
     /// The replicas that the system considers in sync with the primary.
     pub in_sync: NodeSet,
-    /// The servers that were registered in the store when the primary last used it.
+    /// The servers that were registered in the configuration store when the primary last used it.
     pub registered: NodeSet,
-    /// Whether semi-synchronous replication is off since a promotion.
+    /// Whether a promotion has turned semi-synchronous replication off.
     pub is_promoted: bool,
-    /// The replicas that may have shared a write with the previous primary, which the present one lacks.
+    /// The replicas that may hold a write from the previous primary that the current primary lacks, or `None` if no
+    /// write can be lost.
     pub lost_with: Option<NodeSet>,
     pub verdict: Verdict,
     pub tally: Tally,
@@ -106,7 +109,7 @@ impl State {
         }
     }
 
-    /// Whether two states differ at most in how they are explained.
+    /// Returns whether two failover states are equal, ignoring the counts and text that only explain them.
     pub fn is_like(&self, other: &Self) -> bool {
         let key = |own: &Self| {
             (own.primary, own.in_sync, own.registered, own.is_promoted, own.lost_with, own.verdict)
@@ -118,12 +121,12 @@ impl State {
         Self { verdict, tally, clause, lost_with: None, ..*self }
     }
 
-    /// The primary stays, and takes writes if the tally is met.
+    /// Returns the next state with the same primary, which accepts writes if the tally meets its threshold.
     pub const fn stays(&self, tally: Tally, clause: Clause) -> Self {
         self.with(if tally.is_met() { Verdict::Writes } else { Verdict::Blocks }, tally, clause)
     }
 
-    /// Another server becomes the primary, and takes writes if the tally is met.
+    /// Returns the next state with a new primary, which accepts writes if the tally meets its threshold.
     pub const fn passes_to(&self, primary: NodeId, tally: Tally, clause: Clause) -> Self {
         let verdict = if tally.is_met() { Verdict::FailsOver } else { Verdict::Blocks };
         Self { primary, ..self.with(verdict, tally, clause) }
@@ -134,12 +137,12 @@ pub(super) const fn tally(have: usize, all: usize, need: usize) -> Tally {
     Tally { have: have as u128, all: all as u128, need: need as u128 }
 }
 
-/// The nodes that pass a test.
+/// Returns the set of nodes that satisfy the predicate.
 pub(super) fn select(nodes: &[Member], test: impl Fn(&Member) -> bool) -> NodeSet {
     NodeId::all(nodes.len()).filter(|id| test(&nodes[id.index()])).collect()
 }
 
-/// The first `count` nodes, if there are enough.
+/// Returns the first `count` nodes, or `None` if there are too few.
 pub(super) fn first(count: u32, nodes: NodeSet) -> Option<NodeSet> {
     (nodes.len() >= count as usize).then(|| nodes.iter().take(count as usize).collect())
 }
@@ -172,7 +175,8 @@ pub(super) const CONTROLLER_SITES: Fact =
                 .any(|loss| matches!(loss, Loss::Site(_) | Loss::Link(..)))
         }));
 
-/// The subject is a setting.
+/// The assumption that the last value applies when the input has several values for a setting. The subject is the
+/// setting's name.
 pub(super) const CONFLICT: Fact = Fact::named("conflict", phrases::name)
     .assuming(|name| words!("`{name}` has several values in the input, and the last one is used.", name))
     .affecting(Scope::Everything);

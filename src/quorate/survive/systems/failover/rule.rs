@@ -1,4 +1,4 @@
-//! Derives the answers for a primary and its replicas from the states in which they can end up.
+//! Derives the availability and durability of a primary-replica cluster from the states that it can reach.
 
 use super::history::{Failover, Transition};
 use super::{State, select};
@@ -21,7 +21,8 @@ impl Failover {
         phrases::all_of(nodes.iter().map(|id| phrases::name(&self.nodes[id.index()].name)).collect())
     }
 
-    /// What these steps do to shared machines and to the arbiters' quorum, and what a clean shutdown requires.
+    /// Describes how the failures affect nodes on shared machines and the arbiters' quorum, and what a lossless
+    /// clean shutdown requires.
     pub fn side_effects(&self, steps: &[Step]) -> Words {
         let damage = Damage::of(steps);
         let (net, named) = (self.net(&damage), [&damage.nodes[..], &damage.isolated].concat());
@@ -108,7 +109,8 @@ impl Rule for Failover {
 
     fn worst_orders(&self) -> Vec<Vec<usize>> {
         let machines = self.machines();
-        // A breadth-first search. Of machines that are interchangeable, only the first ones are tried.
+        // Search breadth-first. Interchangeable machines are always taken in order, which avoids trying equivalent
+        // sets.
         let mut sets = VecDeque::from([(0, Vec::new())]);
         while let Some((from, set)) = sets.pop_front() {
             if !self.judge(&[Step::of_nodes(&set)]).verdict.writes() {

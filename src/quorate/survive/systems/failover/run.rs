@@ -1,4 +1,5 @@
-//! The models of Redis, MySQL, Patroni and Kafka: their own protocols, with timeouts that fit between two steps.
+//! Shared code for simulating Redis, MySQL, Patroni and Kafka. Each uses its own protocol, with timeouts short
+//! enough to expire between two failure steps.
 
 use super::Failover;
 use crate::model::{NodeId, PRIORITY_USUAL, SettingKind, SettingValue, Span, Time};
@@ -8,7 +9,7 @@ use crate::survive::model::damage::Damage;
 use crate::survive::model::{Cluster, Step};
 use crate::survive::simulation::{Cast, MergedController, SETTLE, has_cut, plain};
 
-/// The time after the last loss at which a new client connects.
+/// The delay after the last failure before a new client connects.
 const RECONNECT: Span = Span::ms(900);
 
 /// Lists the servers first and the arbiters last, as the protocols expect.
@@ -18,7 +19,8 @@ pub(in crate::survive) fn servers_first(cluster: &Cluster, _: &[Step], _: Option
     Cast::of([servers, arbiters].concat())
 }
 
-/// Replaces several arbiters with one controller. If they could elect different leaders, the first candidate wins.
+/// Replaces the members of a configuration store or controller quorum with one simulated node. If several members
+/// could lead the quorum, the first is assumed to.
 pub(in crate::survive) fn merge_arbiters(
     cast: &mut Cast,
     cluster: &Cluster,
@@ -39,7 +41,8 @@ pub(in crate::survive) fn merge_arbiters(
     cast.controller = Some(MergedController { cut_off: cut_off.collect() });
 }
 
-/// Sets the priorities of a run from those of the cluster's nodes. The first primary may lead regardless of its own.
+/// Copies the nodes' priorities to the scenario. The initial primary gets a priority of at least 1, so that it can
+/// lead.
 pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &Cast, priorities: &[u16]) {
     run.priorities = cast.ordered(priorities);
     run.priorities.resize(cast.size(), PRIORITY_USUAL);
@@ -48,7 +51,8 @@ pub(in crate::survive) fn set_priorities(run: &mut Scenario, cast: &Cast, priori
     }
 }
 
-/// The model with its first primary and its clients. `primaries` lists the primary at the start and after each step.
+/// Builds a scenario with its initial primary and clients. `primaries` lists the primary at the start and after
+/// each failure step.
 pub(in crate::survive) fn of(
     cluster: &Cluster,
     cast: &Cast,
@@ -58,7 +62,7 @@ pub(in crate::survive) fn of(
     let mut run = plain(cluster.system.id(), cast.size())?;
     let (first, last) = (primaries[0], primaries[steps.len()]);
     run.leader = cast.id(first);
-    // A client stays with a node for as long as that answers, so a second one connects when the cluster has settled.
+    // A client stays with a node as long as the node responds, so a second client connects once the cluster is stable.
     let client = |node: usize, start| ClientPlan { target: cast.id(node), start, ..ClientPlan::default() };
     let settled = Time((steps.len() as u64 * SETTLE.0 + RECONNECT.0) * cluster.pace());
     run.clients = vec![client(first, Time(0))];
@@ -70,7 +74,7 @@ pub(in crate::survive) const fn ms(ms: u64) -> SettingValue {
     SettingValue::Span(Span::ms(ms))
 }
 
-/// A setting of the run, with the choice that has this name.
+/// Returns the ID and value that select the option named `word` for the multiple-choice setting `id`.
 pub(in crate::survive) fn choice(
     run: &Scenario,
     id: &'static str,

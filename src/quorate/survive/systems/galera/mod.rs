@@ -1,4 +1,4 @@
-//! The descriptor of Galera.
+//! Describes Galera for the fault-tolerance analysis: its limits, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::galera);
 

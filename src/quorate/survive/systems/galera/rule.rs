@@ -1,7 +1,7 @@
-//! Galera: a component is primary if twice its weight, and the weight that left cleanly, is more than the weight of
-//! the last primary component (`gcomm::pc::Proto::have_quorum`).
+//! Galera's quorum rule. A component is primary if twice its weight, plus the weight of the nodes that left
+//! cleanly, exceeds the weight of the last primary component (`gcomm::pc::Proto::have_quorum`).
 //!
-//! Nodes relay for two others that have lost their link, so a component need not be fully connected.
+//! A node relays messages between two nodes whose link has failed, so a component need not be fully connected.
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::damage::{Damage, Places, Weights};
@@ -24,7 +24,7 @@ pub(super) fn new(cluster: &Cluster) -> Result<Box<dyn Rule>, Refusal> {
 }
 
 impl Galera {
-    /// The weight of the first primary component. A node that never started never joined it.
+    /// Returns the weight tally of the initial primary component, which excludes nodes that never started.
     fn first(&self) -> Tally {
         let all = self.weights.left(&Damage::default()).all();
         Tally::majority(all, all)
@@ -65,7 +65,8 @@ impl Rule for Galera {
             }
             damage.take(step);
             let (left, live) = (self.weights.left(&damage), self.nodes.left(&damage).places);
-            // 2 × present + left > last is the same as more than half of last − left.
+            // Galera's condition on weights, 2 × present + departed > previous, is equivalent to a majority of
+            // previous − departed, where “departed” counts the nodes that left cleanly.
             let counted = if step.clean { left.sum(primary) } else { tally.have };
             primary = damage.components(primary & live).max_by_key(|side| left.sum(*side)).unwrap_or(0);
             tally = Tally::majority(left.sum(primary), counted);

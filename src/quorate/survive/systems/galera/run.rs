@@ -9,7 +9,8 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Res
     Ok(Scenario { arbiters: cast.arbiters(cluster), ..voting("dynamic-voting", &stakes(cluster))? })
 }
 
-/// A warning if the nodes stay together only because Galera relays around a failed link.
+/// Returns a warning if the cluster stays whole only because Galera relays messages around a failed link, which the
+/// simulation does not do.
 pub(super) fn caveat(cluster: &Cluster, _: &Scenario, steps: &[Step]) -> Option<Words> {
     let stays_whole =
         || cluster.checked_rule().is_ok_and(|rule| rule.judge(steps).verdict == Verdict::Writes);

@@ -11,7 +11,7 @@ use crate::survive::input::source::{Line, lines};
 use crate::survive::model::facts::UNUSED;
 use std::collections::BTreeMap;
 
-/// The line of a partition.
+/// The output line that describes one partition.
 pub(super) struct Row {
     pub number: u32,
     pub leader: Option<u64>,
@@ -28,7 +28,7 @@ pub(super) struct Topic<'a> {
 }
 
 impl<'a> Topic<'a> {
-    /// The items after `Configs:`.
+    /// Returns the comma-separated settings that follow `Configs:` in the topic's header.
     pub fn configs(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         let text = self.header.and_then(|line| line.text.split_once("Configs:")).unwrap_or_default().1;
         let text = text.split("MarkedForDeletion").next().unwrap_or_default();
@@ -47,7 +47,7 @@ pub(super) fn is_description(text: &str) -> bool {
     lines(text).any(|line| line.text.contains("Topic:") && line.text.contains("Partition:"))
 }
 
-/// The text between a label and the next label.
+/// Returns the text between `label` and the next label on the line.
 fn field<'a>(line: Line<'a>, label: &str) -> Option<&'a str> {
     line.text.split_once(label)?.1.split(char::is_uppercase).next().map(str::trim)
 }

@@ -8,7 +8,8 @@ use crate::survive::systems::kraft::properties::{Property, property};
 use crate::survive::systems::zookeeper::import as zookeeper;
 use std::collections::BTreeSet;
 
-/// The hosts of the voters in `zoo.cfg`, or else those in the longest `zookeeper.connect`. An unknown host is empty.
+/// Returns the voters' hosts from `zoo.cfg`, or otherwise the hosts in the longest `zookeeper.connect`. An unknown
+/// host is an empty string.
 pub(super) fn read(text: &str, properties: &[Property<'_>], report: &mut Report) -> Vec<String> {
     let rest: Vec<_> =
         text.lines().map(|line| if may_be_zookeeper(line.trim()) { line } else { "" }).collect();
@@ -36,7 +37,7 @@ fn may_be_zookeeper(text: &str) -> bool {
     text.split_once('=').is_some_and(|(key, _)| is_key(key)) && property(Line { number: 0, text }).is_none()
 }
 
-/// The hosts in `host:port,host:port/chroot`.
+/// Returns the hosts in a connection string of the form `host:port,host:port/chroot`.
 fn connected(value: &str) -> Vec<String> {
     let (addresses, mut seen) = (value.split(['/', '#']).next().unwrap_or_default(), BTreeSet::new());
     addresses

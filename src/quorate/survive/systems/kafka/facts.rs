@@ -1,4 +1,4 @@
-//! The facts that a pasted Kafka cluster may leave unknown.
+//! The assumptions that the Kafka importer may make when its input is incomplete.
 
 use super::rule::{ACKS, Kafka, MIN_ISR, MIN_ISR_MAX, UNCLEAN};
 use crate::model::{NodeId, NodeSet};
@@ -34,7 +34,7 @@ pub(super) const DESCRIBE: &str = "kafka-topics --bootstrap-server HOST:9092 --d
 const QUORUM: &str = "kafka-metadata-quorum --bootstrap-server HOST:9092 describe --status";
 const BROKERS: &str = "kafka-broker-api-versions --bootstrap-server HOST:9092";
 
-/// Whether writes are accepted, but not whether they are durable.
+/// The scope of an assumption that affects whether writes are accepted, but not whether they are durable.
 const WRITES: Scope = Scope::When(|_, _| true);
 
 pub(super) const PRODUCER_ACKS: Fact = Fact::named(ACKS, |_| phrases::name(ACKS))
@@ -92,7 +92,8 @@ pub(super) const VOTERS: Fact = Fact::named("voters", |_| words!("which controll
     .settled_by(QUORUM)
     .affecting(WRITES);
 
-/// One or two addresses may be a load balancer, or a part of the ensemble.
+/// The assumption that `zookeeper.connect` lists exactly the voting servers. A list of one or two addresses may
+/// instead be a load balancer or only part of the ensemble.
 pub(super) const ENSEMBLE: Fact = Fact::named("zookeeper-servers", |_| words!("the ZooKeeper servers"))
     .assuming(|_| words!("`zookeeper.connect` is assumed to list exactly the voting ZooKeeper servers."))
     .settled_by("cat zoo.cfg")
@@ -145,7 +146,7 @@ fn arbiters(cluster: &Cluster) -> NodeSet {
     select(&cluster.nodes, |node| node.arbiter)
 }
 
-/// The machines that have only controllers, or only brokers.
+/// Returns the nodes of each machine that runs only controllers, or only brokers if `of_controllers` is false.
 fn separate_machines(cluster: &Cluster, of_controllers: bool) -> Vec<NodeSet> {
     let fits = |node: &usize| cluster.nodes[*node].arbiter == of_controllers;
     let machines = (0..cluster.nodes.len()).filter(fits).map(|node| (node, cluster.on_machine_of(node)));
@@ -153,7 +154,8 @@ fn separate_machines(cluster: &Cluster, of_controllers: bool) -> Vec<NodeSet> {
     separate.map(|(_, all)| all.into_iter().map(NodeId::at).collect()).collect()
 }
 
-/// Whether the quorum is lost if each failed broker's machine is also the machine of a dedicated controller.
+/// Returns whether the controller quorum would be lost if each failed broker's machine also ran a controller that
+/// is assumed to be separate.
 fn may_lose_quorum(cluster: &Cluster, steps: &[Step]) -> bool {
     let damage = Damage::of(steps);
     let failed = cluster.nodes.iter().enumerate().filter(|(index, node)| {

@@ -17,12 +17,12 @@ use crate::survive::systems::kraft::properties::{self, Property};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 
-/// The maximum size of the cluster's document, in bytes. It leaves room for the run that carries it.
+/// The maximum size of the cluster's JSON in bytes. It leaves room for the scenario that embeds the cluster.
 const SIZE_MAX: usize = DOCUMENT_MAX / 4 * 3;
 
 type Settings = Map<String, Value>;
 
-/// Whether a text has a broker's properties or a topic's header.
+/// Returns whether the text contains a broker's properties or a topic's header.
 pub(super) fn is_part(text: &str) -> bool {
     let starts = ["broker.id", "process.roles", "zookeeper.connect", MIN_ISR];
     lines(text).any(|line| {
@@ -76,7 +76,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     for (node, id) in cluster.nodes.iter_mut().zip(brokers.iter().chain(voters.iter().map(|(id, _)| id))) {
         node.down = down.contains(id) && !stopped.contains(id);
         node.started = !node.down && !stopped.contains(id);
-        // A single controller stands for a whole quorum, which must be running.
+        // A single controller node represents the whole controller quorum, which must be running.
         if node.arbiter && voters.len() > 1 {
             kraft::apply_lag(node, *id, report);
         }
@@ -132,7 +132,8 @@ fn limit_brokers(topics: &mut Vec<Topic<'_>>, most: usize) -> Vec<u64> {
     kept.into_iter().collect()
 }
 
-/// Keeps the partitions that fit in a document, preferring small ISRs. Returns whether any were removed.
+/// Drops partitions until the cluster fits the size limits, keeping those with the smallest ISRs. Returns whether
+/// any were dropped.
 fn limit_partitions(cluster: &mut Cluster) -> bool {
     let count = cluster.partitions.len();
     while cluster.partitions.len() > PARTITIONS_MAX || cluster.to_value().to_string().len() > SIZE_MAX {
@@ -147,7 +148,8 @@ fn limit_partitions(cluster: &mut Cluster) -> bool {
     cluster.partitions.len() < count
 }
 
-/// The listed voters. Without a list, these are the servers with the controller role, if all brokers' files were pasted.
+/// Returns the listed KRaft voters. Without a list, returns the servers with the controller role, provided that
+/// every broker's file was pasted.
 fn voters(text: &str, brokers: &[u64], known: &[Server], report: &mut Report) -> Result<Vec<Voter>, Refusal> {
     let listed = kraft::voters(text, report)?;
     let ids: BTreeSet<u64> = known.iter().filter(|own| own.is_controller).filter_map(|own| own.id).collect();
@@ -165,7 +167,7 @@ fn setting(line: Line<'_>, name: &str, text: &str) -> Result<Option<Value>, Refu
     option_value(System::Kafka, line, name, if name == ACKS && text == "-1" { "all" } else { text })
 }
 
-/// The settings in the brokers' and producers' properties.
+/// Parses the cluster-wide settings from the brokers' and producers' properties.
 fn general_settings(properties: &[Property<'_>], report: &mut Report) -> Result<Settings, Refusal> {
     let mut settings = Settings::new();
     for Property { line, name, value } in properties {
@@ -226,7 +228,7 @@ fn share_weakest(topics: &mut [Settings], options: &mut Settings) {
     }
 }
 
-/// The first partition with each combination of replicas, leader, ISR and settings.
+/// Returns one partition, the first, for each distinct combination of replicas, leader, ISR and settings.
 fn partitions(
     topics: &[Topic<'_>],
     settings: &[Settings],

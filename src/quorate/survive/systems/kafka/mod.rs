@@ -1,4 +1,4 @@
-//! The descriptor of Kafka.
+//! Describes Kafka for the fault-tolerance analysis: its options, input formats, failover rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::kafka);
 

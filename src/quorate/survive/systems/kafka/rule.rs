@@ -16,16 +16,16 @@ pub(super) const ACKS: &str = "acks";
 pub(super) const MIN_ISR: &str = "min.insync.replicas";
 pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
 pub(super) const MIN_ISR_MAX: u32 = 100;
-/// The coordinators that write to these topics wait for the whole ISR, whatever the producers' `acks`.
+/// Kafka's internal topics. Their coordinators always wait for the whole ISR, regardless of the producers' `acks`.
 pub(super) const INTERNAL: [&str; 3] = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 /// The replicas and settings of a partition.
 #[derive(Clone)]
 pub(super) struct Kafka {
     pub acks: &'static str,
-    /// The effective minimum, which is at most the number of replicas.
+    /// The effective `min.insync.replicas`, which is capped at the number of replicas.
     pub min_isr: u32,
-    /// Whether the configured minimum applies to writes and exceeds the number of replicas.
+    /// Whether the configured `min.insync.replicas` applies to writes and exceeds the number of replicas.
     pub is_capped: bool,
     pub is_unclean: bool,
     /// The replicas, in order of preference as leader.
@@ -38,13 +38,14 @@ pub(super) struct Kafka {
 }
 
 impl Kafka {
-    /// A partition with a replica on every broker.
+    /// Creates a partition with a replica on every broker.
     pub fn new(cluster: &Cluster) -> Result<Self, Refusal> {
         let brokers = NodeId::all(cluster.nodes.len()).filter(|id| !cluster.nodes[id.index()].arbiter);
         Self::on(cluster, brokers.collect(), NodeSet::EMPTY, &Options(cluster))
     }
 
-    /// A listed partition. The path of a refusal is relative to the partition.
+    /// Resolves the replicas and settings of a partition that the cluster lists. Paths in errors are relative to
+    /// the partition.
     pub fn of(cluster: &Cluster, partition: &Partition) -> Result<Self, Refusal> {
         let id = |name: &String| cluster.index_of(name).map(NodeId::at);
         Place::named("options", &partition.options.clone().into()).fields(&[MIN_ISR, UNCLEAN])?;
@@ -92,7 +93,7 @@ impl Kafka {
         if self.waits() { self.min_isr as usize } else { 1 }
     }
 
-    /// The indices of its brokers: the leader, and then the others in order of preference.
+    /// Returns the indices of the partition's brokers, with the leader first and the others in order of preference.
     pub fn brokers(&self) -> Vec<usize> {
         let followers = self.order.iter().copied().filter(|id| Some(*id) != self.leader);
         self.leader.into_iter().chain(followers).map(NodeId::index).collect()
@@ -113,7 +114,7 @@ impl Kafka {
     }
 }
 
-/// The settings that protect the acknowledged writes of these partitions.
+/// Returns the setting changes that would protect acknowledged writes to these partitions.
 pub(super) fn remedy(partitions: &[Kafka]) -> Option<Remedy> {
     let (mut options, mut effects) = (Vec::new(), Vec::new());
     if !partitions.iter().all(Kafka::waits) {
@@ -191,7 +192,8 @@ impl Controller for Kafka {
         State { in_sync: followers(new), lost_with, ..state }
     }
 
-    /// The high watermark waits for the whole ISR, and stops below its minimum (`Partition.maybeIncrementLeaderHW`).
+    /// Reports when consumers stall. The high watermark waits for the whole ISR, and does not advance while the ISR
+    /// is below its minimum size (`Partition.maybeIncrementLeaderHW`).
     fn impairment(&self, net: &Net, state: &State) -> Option<Words> {
         let is_stalled = 1 + state.in_sync.len() < self.min_isr as usize
             || !state.in_sync.minus(net.reach(state.primary)).is_empty();

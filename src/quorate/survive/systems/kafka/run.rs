@@ -1,4 +1,4 @@
-//! Simulates the Kafka partition that decides a row, with timeouts that fit between two steps.
+//! Simulates the worst-affected Kafka partition, with timeouts short enough to expire between two failure steps.
 
 use super::rule::Kafka;
 use super::topic::weakest_partition;
@@ -49,7 +49,7 @@ pub(super) fn of(
     Ok(run)
 }
 
-/// The brokers of the deciding partition, and one controller.
+/// Selects the nodes to simulate, which are the brokers of the worst-affected partition and one controller.
 pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
     let mut cast = run::servers_first(cluster, steps, None);
     if let Ok(kafka) = weakest_partition(cluster, steps)
@@ -61,7 +61,7 @@ pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast 
         let in_sync = cast.such(&|node| kafka.isr.contains(NodeId::at(node)));
         let lagging = cast.such(&|node| nodes.contains(&node) && cluster.nodes[node].started).minus(in_sync);
         if !lagging.is_empty() {
-            // Their fetch requests are lost, so they leave the ISR before the first step.
+            // Drop the lagging replicas' fetch requests, so that they leave the ISR before the first failure step.
             cast.setup.push(FaultSpec::new(FaultType::Cut { from: lagging, to: in_sync }, Time(0), None));
             cast.gaps.push("lagging");
         }

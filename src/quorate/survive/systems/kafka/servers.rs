@@ -12,19 +12,20 @@ use crate::survive::systems::kraft::import::{PUBLIC_ID_MAX, Voter};
 use crate::survive::systems::kraft::properties::Property;
 use std::collections::BTreeSet;
 
-/// What is known about one Kafka process.
+/// A Kafka process, as far as the input describes it.
 #[derive(Default)]
 pub(super) struct Server {
     pub id: Option<u64>,
     pub is_controller: bool,
     pub is_down: bool,
-    /// Its addresses, with or without ports.
+    /// The process's addresses, with or without ports.
     hosts: Vec<String>,
     rack: Option<String>,
 }
 
 impl Server {
-    /// Only a server's first address identifies it, because further listeners may be behind a shared load balancer.
+    /// Returns whether two processes run on the same machine. Only a process's first address identifies it, because
+    /// other listeners may be behind a shared load balancer.
     fn shares_machine(&self, other: &Self) -> bool {
         let is_on = |a: &Self, b: &Self| {
             a.hosts.first().is_some_and(|first| b.hosts.iter().any(|host| hosts::is_same(host, first)))
@@ -33,7 +34,7 @@ impl Server {
     }
 }
 
-/// The address of a listener, unless every machine has that address.
+/// Returns a listener's address, or `None` if it does not identify a machine, such as a loopback address.
 fn host(listener: &str) -> Option<String> {
     let address = listener.trim().rsplit("://").next()?;
     (!hosts::host(address).is_empty() && kind(address) != Kind::Local).then(|| address.into())
@@ -144,7 +145,8 @@ pub(super) fn cluster(
     cluster
 }
 
-/// Kafka's tools refer to servers by ID, so the numbered names are used unless one of them is another node's host name.
+/// Creates a cluster member for each server. Kafka's tools refer to servers by ID, so the numbered names are used
+/// unless one of them is another node's host name.
 fn nodes(numbered: &[String], servers: &[Server], known: &[Server], report: &mut Report) -> Vec<Member> {
     let neighbour =
         |index: usize| servers[..index].iter().position(|own| own.shares_machine(&servers[index]));

@@ -1,4 +1,5 @@
-//! The rule for a cluster that lists its partitions. Each result is that of the worst affected partition.
+//! The fault-tolerance rule for a Kafka cluster with a list of partitions. Each result describes the worst-affected
+//! partition.
 //!
 //! The network is computed once for each step and shared by all partitions.
 
@@ -13,7 +14,8 @@ use crate::survive::model::{Cluster, Loss, Member, Step, phrases};
 use crate::survive::systems::failover::{Controller, Failover, Net, State};
 use std::cell::RefCell;
 
-/// Finds the partition that decides a row. If the cluster lists no partitions, it is on all brokers.
+/// Returns the partition that the failures affect most. If the cluster lists no partitions, returns a partition
+/// with a replica on every broker.
 pub(super) fn weakest_partition(cluster: &Cluster, steps: &[Step]) -> Result<Kafka, Refusal> {
     match cluster.partitions.is_empty() {
         true => Kafka::new(cluster),
@@ -21,7 +23,7 @@ pub(super) fn weakest_partition(cluster: &Cluster, steps: &[Step]) -> Result<Kaf
     }
 }
 
-/// The effect of some steps on all partitions, which are identified by index.
+/// The effect of a sequence of failures on all partitions, which are identified by index.
 #[derive(Clone)]
 struct Impact {
     weakest: usize,
@@ -30,24 +32,26 @@ struct Impact {
     losing: Option<(usize, NodeId, NodeSet)>,
     /// A partition with no running replica.
     without_copy: Option<usize>,
-    /// The impairment of any partition that accepts writes.
+    /// A description of degraded service on a partition that still accepts writes, if there is one.
     impairment: Option<Words>,
     has_failed_over: bool,
-    /// Whether each partition that may stop still has a leader that reaches its running replicas.
+    /// Whether every partition that may stop accepting writes still has a leader that reaches its running replicas.
     keeps_leaders: bool,
 }
 
 pub(super) struct Topics {
-    /// The rule without partitions, which provides the network and the controller quorum.
+    /// The failover rule for the cluster without its topic partitions. It computes the network connectivity and the
+    /// controller quorum.
     base: Failover,
     nodes: Vec<Member>,
-    /// For each node, the node that represents its machine, and all nodes on that machine.
+    /// For each node, the index of the node whose failure represents its machine's failure, and the set of all
+    /// nodes on that machine.
     machines: Vec<(usize, NodeSet)>,
-    /// Never empty.
+    /// The cluster's partitions. There is always at least one.
     partitions: Vec<Kafka>,
     /// The topic and number of each partition.
     names: Vec<(String, u32)>,
-    /// The latest result, because the table asks several questions about the same steps.
+    /// The latest result, which is cached because the analysis queries the same failure steps several times.
     latest: RefCell<Option<(Vec<Step>, Impact)>>,
 }
 
@@ -55,7 +59,8 @@ fn ambiguous(_: Words, _: Tally) -> Words {
     words!("The result depends on which controller is active")
 }
 
-/// Fills `courses` with the possible final states of a partition, each with the leader before the last step.
+/// Fills `outcomes` with the possible final states of a partition, each paired with the node that was leader before
+/// the last failure step.
 fn follow(partition: &Kafka, stages: &[Vec<Net>], courses: &mut Vec<(NodeId, State)>) {
     let start = partition.start();
     courses.clear();
@@ -104,7 +109,7 @@ impl Topics {
         words!("partition {number} of “{topic}”", number, topic)
     }
 
-    /// The possible networks after these steps, which differ in the active controller.
+    /// Returns the possible network states after these failure steps. The states differ in which controller is active.
     fn nets(&self, steps: &[Step]) -> Vec<Net> {
         let net = self.base.net(&Damage::of(steps));
         net.registrations(false)
@@ -172,7 +177,7 @@ impl Topics {
         impact
     }
 
-    /// The fewest machines whose loss leaves fewer than `need` of these nodes.
+    /// Returns a smallest set of machines whose failure leaves fewer than `need` of `nodes`.
     fn fewest_machines(&self, mut nodes: NodeSet, need: usize) -> Vec<usize> {
         let mut lost = Vec::new();
         while nodes.len() >= need

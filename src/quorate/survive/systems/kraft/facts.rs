@@ -1,9 +1,10 @@
-//! The facts that a list of KRaft voters may leave unknown.
+//! The assumptions that the KRaft importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::facts::{Fact, UNHEALTHY};
 
-/// The subject is the controller's ID, if that is known and public.
+/// The assumption that a lagging controller is still running. Its argument is the controller's ID, if the ID is
+/// known and safe to share.
 pub(in crate::survive) const LAGGING: Fact = Fact {
     id: "lagging-controller",
     name: |id| match id {

@@ -1,6 +1,6 @@
 //! Reads the KRaft voters from `controller.quorum.voters` or the output of `kafka-metadata-quorum describe`.
 //!
-//! No message quotes a line, because the input has addresses and may have passwords.
+//! Error messages never quote the input, because it contains addresses and may contain passwords.
 
 use super::{facts, properties};
 use crate::scenario::{Refusal, words};
@@ -13,7 +13,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 const VOTERS: &str = "controller.quorum.voters";
-/// Replaces [`VOTERS`] in a dynamic quorum. It need not list all voters.
+/// The property that replaces [`VOTERS_PROPERTY`] in a dynamic quorum. It need not list all voters.
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
 const QUOTES: [char; 2] = ['"', '\''];
 
@@ -30,15 +30,16 @@ const STATUS: [&str; 8] = [
 ];
 /// The lag, in records, above which a voter may be down.
 const LAG_MAX: u64 = 100;
-/// The same for the time since its last fetch. By default, a fetch times out after 2 s.
+/// The time since a voter's last fetch above which the voter may be down. By default, a fetch times out after 2 s.
 const SILENCE_MS_MAX: u64 = 5_000;
-/// The largest node ID that appears in names. Some installers derive larger IDs from addresses.
+/// The largest controller ID that may appear in a generated node name. Larger IDs are hidden because some
+/// installers derive them from IP addresses.
 pub(in crate::survive) const PUBLIC_ID_MAX: u64 = 9_999;
 
-/// A controller's ID, and its host and port, which are empty if they are unknown.
+/// A controller's ID and its `host:port` address. The address is empty if it is unknown.
 pub(in crate::survive) type Voter = (u64, String);
 
-/// Whether a text names the controllers.
+/// Returns whether the text lists KRaft controllers.
 pub(super) fn is_config(text: &str) -> bool {
     lines(text).any(|line| {
         line.text.starts_with("CurrentVoters:")
@@ -47,7 +48,7 @@ pub(super) fn is_config(text: &str) -> bool {
     })
 }
 
-/// Reads the controllers.
+/// Parses the controller quorum as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     properties::read(text, report);
     let voters = voters(text, report)?;
@@ -68,7 +69,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(Cluster::new(System::KRaft, nodes))
 }
 
-/// Marks a controller as down if [`voters`] found it far behind, which replaces the assumption that it runs.
+/// Marks a controller as down if [`parse_voters`] found that it lags far behind, and removes the assumption that it
+/// is running.
 pub(in crate::survive) fn apply_lag(node: &mut Member, id: u64, report: &mut Report) {
     let assumption = format!("{}:{id}", facts::LAGGING.id);
     if report.assumptions.contains(&assumption) {
@@ -77,7 +79,7 @@ pub(in crate::survive) fn apply_lag(node: &mut Member, id: u64, report: &mut Rep
     }
 }
 
-/// Reads the last list of voters. The result is empty if there is none.
+/// Parses the last list of KRaft voters in the text. The result is empty if the text has no such list.
 pub(in crate::survive) fn voters(text: &str, report: &mut Report) -> Result<Vec<Voter>, Refusal> {
     let (mut found, mut rest) = (Vec::new(), lines(text).peekable());
     while let Some(line) = rest.next() {
@@ -114,7 +116,8 @@ pub(in crate::survive) fn voters(text: &str, report: &mut Report) -> Result<Vec<
     Ok(with_hosts(&found).last(Voter::clone, report).into_iter().map(|(_, voter)| voter).collect())
 }
 
-/// Accounts for the lines that usually surround a list of voters.
+/// Marks the line as understood if it normally accompanies a voter list, and records any lag or missing leader that
+/// it shows.
 fn account_context(line: Line<'_>, report: &mut Report) {
     let (label, rest) = line.text.split_once(':').unwrap_or_default();
     let is_docker = ["docker run ", "-e "].iter().any(|start| line.text.starts_with(start))
@@ -131,7 +134,7 @@ fn account_context(line: Line<'_>, report: &mut Report) {
     }
 }
 
-/// The voters of `describe --replication`, which supersedes what earlier output says about their lag.
+/// Returns the voters from `describe --replication`, whose lag figures supersede any earlier output.
 fn replication(rows: &[Replica<'_>], report: &mut Report) -> Result<Vec<Voter>, Refusal> {
     report.assumptions.retain(|id| rows.is_empty() || !id.starts_with(facts::LAGGING.id));
     rows.iter().for_each(|row| report.account(row.line));
@@ -158,7 +161,7 @@ fn ids(voters: &[Voter]) -> BTreeSet<u64> {
     voters.iter().map(|(id, _)| *id).collect()
 }
 
-/// Fills in missing hosts from the last list that has the same IDs.
+/// Fills in the missing addresses in each voter list from the last list that has the same controller IDs.
 fn with_hosts<'a>(found: &[(Line<'a>, Vec<Voter>)]) -> Lists<'a, Voter> {
     let mut hosts: BTreeMap<_, BTreeMap<u64, String>> = BTreeMap::new();
     for (_, voters) in found {
@@ -176,7 +179,8 @@ fn with_hosts<'a>(found: &[(Line<'a>, Vec<Voter>)]) -> Lists<'a, Voter> {
     lists
 }
 
-/// The value of a key, which may also be spelled like `KAFKA_CONTROLLER_QUORUM_VOTERS`.
+/// Returns the value that the line assigns to `key`. The key may also be an environment variable such as
+/// `KAFKA_CONTROLLER_QUORUM_VOTERS`.
 fn value<'a>(line: Line<'a>, key: &str) -> Option<&'a str> {
     let at = line.text.to_ascii_lowercase().replace('_', ".").find(key)?;
     let rest = line.text[at + key.len()..].trim_start_matches(QUOTES).trim_start();
@@ -186,7 +190,7 @@ fn value<'a>(line: Line<'a>, key: &str) -> Option<&'a str> {
     (!line.text.starts_with(['#', '!'])).then(|| unfolded(value))
 }
 
-/// A value without the `>-` with which YAML begins a folded text.
+/// Removes the `>-` or `|` that starts a YAML block scalar.
 fn unfolded(value: &str) -> &str {
     value.trim_start_matches([' ', '\t', '>', '|', '-'])
 }
@@ -210,7 +214,7 @@ fn replica(line: Line<'_>) -> Option<Replica<'_>> {
     Some(Replica { line, id: id.parse().ok()?, lag: lag.parse().ok(), fetched_ms: fetched.parse().ok() })
 }
 
-/// Whether a list continues on the next line.
+/// Returns whether the voter list `list` continues on the line `next`.
 fn continues(list: &str, next: &str) -> bool {
     let start = next.trim_start_matches([',', '"', '\'']).split('@').next().unwrap_or_default();
     list.ends_with(",\\") || next.contains('@') && start.parse::<u64>().is_ok()

@@ -1,4 +1,4 @@
-//! The descriptor of KRaft.
+//! Describes KRaft for the fault-tolerance analysis: its input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::kraft);
 

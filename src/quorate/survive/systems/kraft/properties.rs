@@ -13,7 +13,7 @@ pub(in crate::survive) struct Property<'a> {
     pub value: String,
 }
 
-/// Reads all properties, and accounts for their lines.
+/// Parses all properties, and marks their lines as understood in the report.
 pub(in crate::survive) fn read<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
     let (mut all, mut rest) = (Vec::new(), lines(text));
     while let Some(line) = rest.next() {

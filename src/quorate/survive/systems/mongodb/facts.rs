@@ -1,4 +1,4 @@
-//! What the MongoDB importer may have to assume.
+//! The assumptions that the MongoDB importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::facts::{Fact, Scope};

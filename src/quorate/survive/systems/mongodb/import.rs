@@ -1,5 +1,5 @@
-//! The output of MongoDB's `rs.conf()`: from `mongosh`, from the legacy shell, or as Extended JSON. The argument of
-//! `rs.initiate` is read too, with the members that are added and removed after it.
+//! Imports the output of MongoDB's `rs.conf()` from `mongosh`, from the legacy shell or as Extended JSON. It also
+//! accepts the argument of `rs.initiate`, and applies later calls that add or remove members.
 
 use super::status::{self, is_status};
 use super::{facts, shell};
@@ -13,7 +13,7 @@ use crate::survive::model::{Cluster, Member, System};
 use serde_json::{Value, json};
 use std::ops::Range;
 
-/// The tags that name a site, best first, in lower case and without separators.
+/// The member tags that can name a site, in order of preference. They are in lower case and without separators.
 const SITE_TAGS: [&str; 9] =
     ["dc", "datacenter", "datacentre", "site", "region", "location", "zone", "availabilityzone", "az"];
 
@@ -28,19 +28,21 @@ const FIELDS: [&str; 12] = [
 const UNSYNCED: [(&str, &str); 3] =
     [("writeConcernMajorityJournalDefault", "false"), ("nojournal", ""), ("storageEngine", "inmemory")];
 
-/// The most other fields of a member. Each gets a note, for whose line the text is searched.
+/// The maximum number of unknown fields per member. It is limited because reporting each field requires searching
+/// the text for its line.
 const UNKNOWN_MAX: usize = 20;
 
-/// The most calls of `rs.add` and its like that are followed.
+/// The maximum number of `rs.add`, `rs.addArb` and `rs.remove` calls that are applied.
 const CHANGES_MAX: usize = 200;
 
-/// Whether a text has the members of a replica set. Those of `rs.status()` count too, to be refused by name.
+/// Returns whether the text lists the members of a replica set. `rs.status()` output also matches, so that it can
+/// be rejected with a specific error.
 pub(super) fn is_config(text: &str) -> bool {
     let has = |key| places(text, key).next().is_some();
     has("host") && (has("members") || has("arbiterOnly")) || has("members") && has("stateStr")
 }
 
-/// Reads the replica set.
+/// Parses the replica set as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let (session, (statuses, configs)) = (text, objects(text, report));
     if configs.is_empty() && !statuses.is_empty() {
@@ -96,11 +98,11 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(cluster)
 }
 
-/// Where a session has the output of `rs.status()`, and where it has configurations.
+/// Returns the byte ranges of the `rs.status()` outputs and of the configurations in a pasted shell session.
 fn objects(text: &str, report: &mut Report) -> (Vec<Range<usize>>, Vec<Range<usize>>) {
     let (mut found, mut end) = (Vec::new(), 0);
     while let Some(start) = text[end..].find(['{', '[']).map(|at| end + at) {
-        // The brackets of a prompt open no list.
+        // The brackets in a shell prompt do not start an array.
         let is_list = text[start..].strip_prefix('[').map(|rest| rest.trim_start().starts_with('{'));
         end = start + if is_list == Some(false) { 1 } else { shell::to_json(&text[start..]).1 };
         let value = &text[start..end];
@@ -116,7 +118,8 @@ fn objects(text: &str, report: &mut Report) -> (Vec<Range<usize>>, Vec<Range<usi
     found.into_iter().partition(|range| is_status(&text[range.clone()]))
 }
 
-/// Whether a value is a successful reply that shows neither a setting nor a problem.
+/// Returns whether `value` is a successful command reply that can be ignored, because it shows neither a relevant
+/// setting nor an unhealthy member.
 fn is_success(value: &str) -> bool {
     let Ok(reply) = json::parse(&shell::to_json(value).0, 0) else { return false };
     // The reply to `hello`.
@@ -127,7 +130,8 @@ fn is_success(value: &str) -> bool {
         && ["defaultWriteConcern", "members"].iter().all(|key| reply[key].is_null())
 }
 
-/// Follows the calls of `rs.add`, `rs.addArb` and `rs.remove` after the offset `from`. Other changes are noted.
+/// Applies the calls to `rs.add`, `rs.addArb` and `rs.remove` after the offset `from`. Other changes are flagged in
+/// the report.
 fn change(
     set: &mut Vec<(Member, Value)>,
     text: &str,
@@ -160,7 +164,9 @@ fn change(
     Ok(())
 }
 
-/// Carries out a call whose argument is at the offset `at`, if that is a host or a member and not a variable.
+/// Applies one call to `rs.add`, `rs.addArb` or `rs.remove`, whose argument starts at byte offset `at`. Returns
+/// false if the call cannot be applied, for example because the argument is a variable rather than a literal host
+/// or member.
 fn call(
     set: &mut Vec<(Member, Value)>,
     name: &str,
@@ -190,12 +196,12 @@ fn call(
     Ok(true)
 }
 
-/// A host without the default port.
+/// Returns the host in lower case and without the default port.
 pub(super) fn plain(host: &str) -> String {
     host.trim_end_matches(":27017").to_lowercase()
 }
 
-/// A member in the list, with the text from which its lines are found.
+/// An entry of the `members` array, with the source text that is needed to find its line numbers.
 struct Listed<'a> {
     text: &'a str,
     member: &'a Value,
@@ -233,7 +239,8 @@ impl Listed<'_> {
             return Err(self.line("host").refuse(expected));
         }
         unknown.iter().for_each(|key| report.flag(self.line(key)));
-        // None of these can be primary, whatever its priority: old versions print 1 for an arbiter.
+        // These members can never be primary, regardless of priority. Old versions print a priority of 1 for an
+        // arbiter.
         let is_passive = self.flag("hidden")? || node.arbiter || node.learner || is_delayed;
         node.priority = if is_passive { 0.0 } else { priority.unwrap_or(1.0) };
         Ok(node)
@@ -257,7 +264,7 @@ impl Listed<'_> {
     }
 }
 
-/// The offsets at which `key` stands as a key, quoted or not.
+/// Returns the offsets at which `key` appears as an object key, with or without quotes.
 pub(super) fn places<'a>(text: &'a str, key: &'a str) -> impl Iterator<Item = usize> {
     text.match_indices(key).map(|(at, _)| at).filter(move |&at| {
         let after = text[at + key.len()..].trim_start_matches(['"', '\'', '”', '’', ' ', '\t']);
@@ -273,7 +280,8 @@ pub(super) fn number(value: &Value) -> Option<f64> {
     value.as_f64().or_else(|| value.as_str()?.parse().ok())
 }
 
-/// Takes the sites from the best tag that tells members apart, or else from the best that there is.
+/// Assigns each member to a site, using the first tag in `SITE_TAGS` whose values differ between members, or
+/// otherwise the first such tag that is present.
 fn place(cluster: &mut Cluster, members: &[Value], report: &mut Report) {
     let candidates: Vec<Vec<_>> =
         SITE_TAGS.iter().map(|wanted| members.iter().map(|member| tag(member, wanted)).collect()).collect();

@@ -1,4 +1,4 @@
-//! The descriptor of MongoDB.
+//! Describes MongoDB for the fault-tolerance analysis: its options, input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::mongodb);
 

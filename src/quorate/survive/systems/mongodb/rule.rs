@@ -1,8 +1,9 @@
-//! MongoDB: a majority of the voters elects, and a majority write needs as many voters with data, or all of them if
-//! there are fewer (`ReplSetConfig::_calculateMajorities`).
+//! MongoDB's quorum rule. An election needs a majority of the voters. A majority write needs the same number of
+//! data-bearing voters, or all of them if there are fewer (`ReplSetConfig::_calculateMajorities`).
 //!
-//! A candidate must itself reach its voters. A primary's writes travel further, as secondaries replicate from each other
-//! by default, but not through an arbiter. Their progress comes back the same way, and keeps the primary in office.
+//! A candidate must reach its voters directly. Writes can travel indirectly, because secondaries replicate from
+//! each other by default, although not through an arbiter. Progress reports return along the same chain and prevent
+//! the primary from stepping down.
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::{refusal, wrong_nodes};
@@ -13,20 +14,19 @@ use crate::survive::model::options::Options;
 use crate::survive::model::rule::{Rule, led, no_voter};
 use crate::survive::model::{Cluster, Member, Step, phrases};
 
-/// The most voters that MongoDB allows.
+/// The maximum number of voters that MongoDB allows.
 pub(in crate::survive) const VOTERS_MAX: usize = 7;
 
 struct MongoDb {
     votes: Weights,
-    /// The voters with data.
     writable: Weights,
     electable: Weights,
     data: Weights,
-    /// The members that may become primary, each with its place and its priority.
+    /// The node index, site and priority of each member that can become primary.
     candidates: Vec<(usize, usize, f64)>,
-    /// Whether writes wait for a majority, and not for the primary alone.
+    /// Whether writes wait for a majority, rather than only for the primary.
     waits: bool,
-    /// Whether the write concern is only assumed to be a majority, which need not be the default of the set.
+    /// Whether `w: majority` is assumed rather than configured. The replica set's actual default may differ.
     assumes_majority: bool,
 }
 
@@ -103,7 +103,7 @@ impl Rule for MongoDb {
         };
         if finding.verdict == Verdict::Stops {
             let stays = |place: &usize| {
-                // An arbiter has no progress for others to pass on.
+                // An arbiter has no replication progress that other members could relay.
                 let relayed = writable.sum(damage.component(*place, data) & !damage.reach(*place));
                 Tally::majority(left.sum(damage.reach(*place)) + relayed, self.votes.total).is_met()
                     && (!self.waits || confirmed(*place).is_met())
@@ -138,7 +138,7 @@ impl Rule for MongoDb {
             !damage.has(node, place) && self.votes.left(damage).sum(damage.reach(place)) >= self.majority()
         };
         let able = self.candidates.iter().filter(|(node, place, _)| leads(&before, *node, *place));
-        // In a set that has settled, the primary has the highest priority.
+        // In a stable replica set, the primary has the highest priority.
         let highest = able.clone().map(|(.., priority)| *priority).fold(0.0, f64::max);
         let mut primaries = able.filter(|(.., priority)| *priority == highest);
         let (deposed, ..) = primaries.find(|(node, place, _)| !leads(&after, *node, *place))?;

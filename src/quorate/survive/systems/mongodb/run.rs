@@ -13,7 +13,8 @@ pub(super) fn of(
 ) -> Result<Scenario, Words> {
     let arbiters = cast.arbiters(cluster);
     let mut run = Scenario { arbiters, priorities: priorities(cluster), ..voting("raft", &stakes(cluster))? };
-    // Without arbiters, a leader of the model stays as long as it can commit, and a primary only with a majority.
+    // Without arbiters, a simulated leader stays as long as it can commit, whereas a real primary steps down when
+    // it loses its majority.
     let keeps_majority = !has_cut(steps) && cluster.assumed_outcome(steps).writes == Answer::Yes;
     if writes_alone(cluster) && (keeps_majority || !arbiters.is_empty() || !holders.is_empty()) {
         run.thresholds[1] = 1;

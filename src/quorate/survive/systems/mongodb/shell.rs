@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-/// The JSON for the object or list with which `text` begins, and the length that it has there. Lines keep their
-/// numbers, and mistakes stay mistakes.
+/// Converts the object or array at the start of `text` to JSON. Returns the JSON and the number of bytes consumed.
+/// Line numbers and syntax errors are preserved.
 ///
 /// A call such as `Long('0')` or `ObjectId("…")` becomes the text of its argument.
 pub(super) fn to_json(text: &str) -> (String, usize) {
@@ -53,7 +53,8 @@ fn is_word(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '$' | '.' | '-' | '+')
 }
 
-/// The quote that ends a string which `c` begins. Word processors and wikis curl them.
+/// Returns the closing quote for the opening quote `c`. Curly quotes are accepted because word processors and wikis
+/// insert them.
 fn closing_quote(c: char) -> Option<char> {
     match c {
         '\'' | '"' | '`' => Some(c),

@@ -1,5 +1,5 @@
-//! The output of `rs.status()`. A member that is recovering or stale may vote, but it counts as down, because a
-//! majority write that needs it would wait.
+//! Parses the output of `rs.status()`. A recovering or stale member may vote, but it counts as down, because it
+//! would block any majority write that needs it.
 
 use super::import::{number, places, plain};
 use super::shell;
@@ -16,7 +16,7 @@ const LAG_SECONDS_MAX: f64 = 60.0;
 
 const HEALTHY: [&str; 3] = ["PRIMARY", "SECONDARY", "ARBITER"];
 
-/// Whether a value is a status, or a projection of its members, which may rename `stateStr`.
+/// Returns whether the value is `rs.status()` output or a projection of its members, which may rename `stateStr`.
 pub(super) fn is_status(value: &str) -> bool {
     let has = |key| places(value, key).next().is_some();
     let has_state = || HEALTHY.iter().chain(&["not reachable"]).any(|state| value.contains(state));
@@ -35,7 +35,7 @@ pub(super) fn read(
     for range in statuses {
         let members = range.start + places(&text[range.clone()], "members").next().unwrap_or(0);
         let start = members + text[members..range.end].find(['[', '{']).unwrap_or(0);
-        // People abridge this long output.
+        // Users often shorten this long output with `...`.
         let list = in_place(text, start, &shell::to_json(&text[start..range.end].replace("...", "")).0);
         let value = json::parse(&list, 0)?;
         let members = value.as_array().map_or(std::slice::from_ref(&value), Vec::as_slice);
@@ -55,7 +55,7 @@ pub(super) fn read(
                 (Some(index), false) => mark_down(&mut nodes[index], line, report),
                 (None, false) => return Err(degraded(line)),
                 (Some(_), true) if members.len() == nodes.len() => {}
-                // The status may be that of another configuration.
+                // The status may belong to a different configuration.
                 (_, true) => report.flag(Line { number: first, text: "" }),
             }
             primaries.extend(is("PRIMARY").then_some((line, name)));

@@ -1,4 +1,4 @@
-//! What pasted MySQL settings and output may leave unknown.
+//! The assumptions that the MySQL importer may make when its input is incomplete.
 
 use super::rule::MySql;
 use super::{COUNT, ENABLED, PREFIX, TIMEOUT};
@@ -11,7 +11,7 @@ use crate::survive::model::{Cluster, Member, Step, phrases};
 use crate::survive::systems::failover::{self, Failover};
 use serde_json::Value;
 
-/// The number of replicas up to which every choice of semi-synchronous replicas is tried.
+/// The maximum number of replicas for which every combination of semi-synchronous replicas is tried.
 pub(super) const COMBINED_MAX: usize = 6;
 
 pub(super) const STATUS: &str =
@@ -29,7 +29,8 @@ pub(super) const ALL: &[Fact] = &[
     NEW_SOURCE,
 ];
 
-/// The subject is the number of replicas that are known to exist.
+/// The assumption that the guessed number of replicas is correct. Its argument is the number of replicas that are
+/// known to exist.
 pub(super) const REPLICA_COUNT: Fact = Fact::named("replica-count", |_| words!("the number of replicas"))
     .assuming(|_| words!("The number of replicas is a guess."))
     .settled_by(STATUS)
@@ -64,7 +65,8 @@ pub(super) const ASYNC_REPLICAS: Fact =
             with_semi_sync(cluster, cluster.nodes.iter().skip(1).filter(|node| !node.nosync).count())
         });
 
-/// Only stored documents have this assumption, because the importer rejects such a source.
+/// The assumption that a source that has fallen back to asynchronous replication recovers. It appears only in saved
+/// cluster files, because the importer rejects such a source.
 const FALLEN_BACK: Fact =
     Fact::named("semi-sync-off", |_| words!("whether semi-synchronous replication resumes"))
         .assuming(|_| {
@@ -72,7 +74,7 @@ const FALLEN_BACK: Fact =
         })
         .otherwise(|cluster, _| vec![cluster.with_option(ENABLED, false)]);
 
-/// The subject is the name of a variable without [`PREFIX`].
+/// The assumption that a server variable has its default value. The subject is the variable's name without [`PREFIX`].
 pub(super) const VARIABLE: Fact = Fact::named("variable", variable)
     .assuming(|name| words!("`{name}` is assumed to have its default value.", name = variable(name)))
     .settled_by(STATUS)
@@ -88,10 +90,11 @@ pub(super) const VARIABLE: Fact = Fact::named("variable", variable)
         vec![cluster.with_option(&name, value)]
     });
 
-/// The subject is the name of a variable without [`PREFIX`].
+/// The assumption that the last of a variable's conflicting values applies. The subject is the variable's name
+/// without [`PREFIX`].
 pub(super) const CONFLICT: Fact = Fact { name: variable, ..failover::CONFLICT };
 
-/// The subject is a variable that delays writing commits to disk.
+/// The caveat that a variable delays writing commits to disk. The subject is the variable's name.
 pub(super) const FLUSH: Fact = Fact::named("delayed-flush", phrases::name)
     .assuming(|name| {
         words!("`{name}` is not 1, so a source that restarts after a power failure can lose commits.", name)
@@ -107,7 +110,7 @@ fn variable(name: &str) -> Words {
     phrases::name(&format!("{PREFIX}{name}"))
 }
 
-/// The clusters in which exactly `count` replicas are semi-synchronous.
+/// Returns the variants of the cluster in which exactly `count` replicas are semi-synchronous.
 fn with_semi_sync(cluster: &Cluster, count: usize) -> Vec<Cluster> {
     let sets = 0..1_u32 << (cluster.nodes.len() - 1).min(COMBINED_MAX);
     let with = |set: u32| {

@@ -13,27 +13,27 @@ use serde_json::{Map, Value};
 
 const CLIENTS: &str = "rpl_semi_sync_source_clients";
 const STATUS: &str = "rpl_semi_sync_source_status";
-/// Longer lists are truncated. The cluster is then still rejected as too large.
+/// The length at which replica lists are truncated. A truncated cluster is still rejected as too large.
 const LISTED_MAX: usize = 256;
-/// The prefixes of variables and columns that change no result.
+/// The prefixes of variables and columns that do not affect the results.
 const HARMLESS: &str = "rpl_ server_ source_id replica_uuid replica_parallel replica_preserve replica_net port user password socket datadir basedir tmpdir pid_file \
     bind_address mysqlx log_ binlog_ relay_log gtid_ enforce_gtid sync_ innodb_ plugin_ max_ character_set \
     collation default_ sql_mode ssl_ slow_query long_query expire_logs key_buffer table_ thread_ skip_ report_ \
     read_only super_read_only version";
-/// The prefixes of the statistics that follow [`PREFIX`].
+/// The prefixes that identify statistics counters once [`SEMI_SYNC_PREFIX`] is removed.
 const COUNTERS: &str = "net_ no_t tx_ yes_tx timefunc wait_pos wait_sessions get_ack request_ack";
-/// The prefixes of filters, which keep commits from reaching a replica.
+/// The prefixes of replication filters, which can prevent commits from reaching a replica.
 const FILTERS: [&str; 5] =
     ["binlog_do_db", "binlog_ignore_db", "replicate_do", "replicate_ignore", "replicate_wild"];
 
-/// The words of a line in lower case, without separators, quotes and comments.
+/// Splits a line into lower-case words, dropping separators, quotes and comments.
 fn split(line: Line<'_>) -> Vec<String> {
     let text = line.text.split(['#', ';']).next().unwrap_or_default();
     let words = text.split([' ', '\t', '|', '=', ',', '"', '\'']).filter(|word| !word.is_empty());
     words.map(str::to_ascii_lowercase).collect()
 }
 
-/// The name of a variable in its current spelling.
+/// Normalises a variable name to its current spelling, for example by replacing `master` with `source`.
 fn canonical(word: &str) -> String {
     let name = word.rsplit(['.', '@']).next().unwrap_or(word).replace('-', "_");
     name.trim_start_matches("loose_").replace("master", "source").replace("slave", "replica")
@@ -52,7 +52,7 @@ pub(super) fn is_config(text: &str) -> bool {
     })
 }
 
-/// Whether a text is a server's option file.
+/// Returns whether the text is a server's option file, such as `my.cnf`.
 pub(super) fn is_part(text: &str) -> bool {
     lines(text).any(|line| ["[mysqld]", "[mariadb]"].contains(&line.text))
 }
@@ -60,18 +60,19 @@ pub(super) fn is_part(text: &str) -> bool {
 #[derive(Default)]
 struct Seen {
     values: Map<String, Value>,
-    /// Each list of replicas, with their server IDs and hosts. A host may be empty.
+    /// Each `SHOW REPLICAS` result in the input, as `(server ID, host)` pairs. A host may be empty.
     lists: Vec<Vec<(String, String)>>,
-    /// Whether the next replica belongs to the last list.
+    /// Whether the next parsed replica extends the last entry of `replica_lists`, rather than starting a new list.
     is_list_open: bool,
     /// The server ID of each replica's source.
     source_ids: Vec<String>,
-    /// The line on which the current section or reply starts.
+    /// The input line on which the current option file section or query result starts.
     section: usize,
-    /// The values of `server_id`, and those of `hostname` and `report_host`, each with its section.
+    /// The `server_id` values in the input, as `(first line of the section, value)` pairs. `server_hosts` holds the
+    /// `hostname` and `report_host` values in the same form.
     own_ids: Vec<(usize, String)>,
     own_hosts: Vec<(usize, String)>,
-    /// Whether absent variables have their defaults.
+    /// Whether the input is complete, so that absent variables have their default values.
     is_complete: bool,
 }
 
@@ -167,7 +168,7 @@ impl Seen {
         }
     }
 
-    /// Reads a variable, and returns whether it is understood.
+    /// Parses and records the value of one MySQL server variable. Returns whether the importer recognises the variable.
     fn variable(
         &mut self,
         line: Line<'_>,
@@ -303,11 +304,12 @@ impl Seen {
         Ok(Cluster { options: self.values, ..Cluster::new(System::MySql, nodes) })
     }
 
-    /// The source and `count` replicas. The first server on each machine is named after it.
+    /// Creates the members for the source and `count` replicas. The first server on each machine takes the
+    /// machine's name.
     fn servers(&self, listed: &[(String, String)], count: usize, report: &mut Report) -> Vec<Member> {
         let is_replica = |section| listed.iter().any(|(id, _)| self.own_ids.contains(&(section, id.clone())));
         let sources = || self.own_hosts.iter().filter(|own| !is_replica(own.0)).map(|own| &own.1);
-        // With the files of several servers, it is unknown which host is the source's.
+        // If the input has files from several servers, the source's host cannot be identified.
         let may_match = |a: &str, b: &str| hosts::is_same(a, b) || hosts::kind(a) != hosts::kind(b);
         let is_only = |host: &&String| sources().all(|own| may_match(own, host));
         let mut addresses = vec![sources().next().filter(is_only).map_or("", String::as_str)];

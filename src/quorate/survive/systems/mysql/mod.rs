@@ -1,4 +1,4 @@
-//! The descriptor of MySQL.
+//! Describes MySQL for the fault-tolerance analysis: its options, input formats, failover rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::mysql);
 

@@ -1,5 +1,5 @@
-//! MySQL with semi-synchronous replication. It has no automatic failover, so an operator is assumed to promote the most
-//! advanced replica when none reaches the source.
+//! The failover rule for MySQL with semi-synchronous replication. MySQL has no automatic failover, so an operator
+//! is assumed to promote the most advanced replica when no replica can reach the source.
 
 use super::{COUNT, ENABLED, TIMEOUT, WAIT_NO_REPLICA, WAIT_POINT};
 use crate::model::NodeSet;
@@ -17,13 +17,13 @@ const NEVER_MS: u32 = 3_600_000;
 const DEFAULT_TIMEOUT_MS: u32 = 10_000;
 
 pub(super) struct MySql {
-    /// The replicas that a commit waits for; 0 without semi-synchronous replication.
+    /// The number of replicas that a commit waits for, or 0 if semi-synchronous replication is off.
     pub count: u32,
-    /// `None` if the source never falls back to asynchronous replication.
+    /// The timeout after which the source falls back to asynchronous replication, or `None` if it never does.
     pub timeout_ms: Option<u32>,
     /// Whether the source keeps waiting when too few replicas are connected.
     waits_alone: bool,
-    /// How long commits then wait, even if that counts as infinite.
+    /// How long commits wait when too few replicas are connected, even if the timeout is treated as infinite.
     wait_ms: u32,
     waits_after_commit: bool,
     /// The servers that acknowledge commits when they are replicas.

@@ -1,4 +1,4 @@
-//! Simulates MySQL with timeouts that fit between two steps.
+//! Simulates MySQL with timeouts short enough to expire between two failure steps.
 
 use super::WAIT_POINT;
 use super::rule::MySql;
@@ -12,7 +12,8 @@ use crate::survive::simulation::{Cast, SETTLE, reason};
 use crate::survive::systems::failover::run::{choice, ms};
 use crate::survive::systems::failover::{Failover, run};
 
-/// The time after a loss at which MySQL's operator promotes, and that at which the other replicas are told.
+/// The operator's commands, each with its delay after a failure. The first promotes a replica, and the second
+/// points the other replicas to it.
 const OPERATOR: [(&str, Span); 2] = [(PROMOTE, Span::ms(500)), (FOLLOW, Span::ms(550))];
 
 pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {
@@ -40,7 +41,8 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
     Ok(run)
 }
 
-/// In the protocol, every replica acknowledges commits.
+/// Selects the nodes to simulate. `nosync` is reported as unsupported, because every simulated replica acknowledges
+/// commits.
 pub(super) fn cast(cluster: &Cluster, steps: &[Step], _: Option<usize>) -> Cast {
     let waits = MySql::new(cluster).is_ok_and(|mysql| mysql.count > 0);
     let gaps = Vec::from_iter((waits && cluster.nodes.iter().any(|node| node.nosync)).then_some("nosync"));

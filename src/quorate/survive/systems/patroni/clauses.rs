@@ -1,4 +1,4 @@
-//! The reasons for the rule's verdicts.
+//! The user-facing explanations for the verdicts of Patroni's failover rule.
 
 use crate::scenario::{Words, words};
 use crate::survive::model::finding::Tally;

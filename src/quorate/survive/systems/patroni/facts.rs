@@ -1,4 +1,4 @@
-//! The facts that a paste about Patroni may leave unknown.
+//! The assumptions that the Patroni importer may make when its input is incomplete.
 
 use super::rule::Patroni;
 use super::standbys::StandbyNames;
@@ -100,12 +100,13 @@ fn servers(cluster: &Cluster) -> Vec<usize> {
     (0..cluster.nodes.len()).filter(|node| !cluster.nodes[*node].arbiter).collect()
 }
 
-/// The server with this name. If it has been renamed, it could be any server.
+/// Returns the node index of the database server called `name`, or the indices of all database servers if that
+/// server has been renamed.
 fn servers_named(cluster: &Cluster, name: &str) -> Vec<usize> {
     cluster.index_of(name).map_or_else(|| servers(cluster), |node| vec![node])
 }
 
-/// One server for each database host that has no known store member.
+/// Returns the node index of one database server on each machine that runs no known member of the configuration store.
 fn hosts_without_store(cluster: &Cluster) -> Vec<usize> {
     let is_first = |node: &usize| {
         cluster.on_machine_of(*node).iter().all(|own| own >= node && !cluster.nodes[*own].arbiter)
@@ -113,13 +114,13 @@ fn hosts_without_store(cluster: &Cluster) -> Vec<usize> {
     servers(cluster).into_iter().filter(is_first).collect()
 }
 
-/// The store members that have no `host`.
+/// Returns the members of the configuration store that have no `host`.
 fn unplaced(cluster: &Cluster) -> NodeSet {
     select(&cluster.nodes, |node| node.arbiter && node.host.is_empty())
 }
 
-/// Whether the primary could lose the store if its unplaced members were on the database hosts. A store whose members
-/// are unknown may have only one.
+/// Returns whether the primary could lose access to the configuration store if store members without a `host` ran
+/// on the database hosts. A store with unknown members may have only one member.
 fn may_lose_store(cluster: &Cluster, steps: &[Step]) -> bool {
     // The host of a stopped database can still run a store member.
     let running = cluster.with_nodes(&servers(cluster), |node| node.started = true);
@@ -148,7 +149,8 @@ fn with_other_values(cluster: &Cluster, name: &str) -> Vec<Cluster> {
     values.into_iter().filter(|own| *own != current).map(|own| cluster.with_option(name, own)).collect()
 }
 
-/// The cluster if all or none of the doubtful standbys are streaming, because one cause often affects several.
+/// Returns a copy of the cluster in which the standbys with an uncertain state are either all streaming or all
+/// stopped. They change together because one cause often affects several.
 fn with_doubtful_standbys(cluster: &Cluster, streams: bool) -> Cluster {
     let mut other = cluster.clone();
     let primary = cluster.nodes.iter().position(|node| node.started && !node.arbiter);
@@ -160,14 +162,14 @@ fn with_doubtful_standbys(cluster: &Cluster, streams: bool) -> Cluster {
     other
 }
 
-/// The cluster if its primary and a standby are among the servers that the input does not mention.
+/// Returns a variant of the cluster whose primary and one standby are servers that the input does not mention.
 fn with_other_primary(cluster: &Cluster, _: &str) -> Vec<Cluster> {
     let mut other = cluster.with_option(StandbyNames::OPTION, "");
     other.nodes.iter_mut().for_each(|node| node.started &= node.arbiter);
     vec![other.add(None).add(None)]
 }
 
-/// The cluster with more store members, either on database hosts or on separate hosts.
+/// Returns variants of the cluster with more store members, either on database hosts or on separate hosts.
 fn with_larger_store(cluster: &Cluster, _: &str) -> Vec<Cluster> {
     let with = |hosts: &[Option<&Member>]| {
         let mut other = cluster.clone();

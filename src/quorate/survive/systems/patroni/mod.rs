@@ -1,4 +1,4 @@
-//! The descriptor of Patroni.
+//! Describes Patroni for the fault-tolerance analysis: its options, input formats, failover rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::patroni);
 
@@ -52,7 +52,7 @@ pub(super) const DESCRIPTOR: Descriptor = Descriptor {
     },
     formats: &[Format {
         is_part: import::is_part,
-        // This rank is below etcd's, because the input may include the member list of the store.
+        // This format is tried before etcd's, because the input may include the member list of an etcd store.
         ..Format::new(2, Sign::Line(import::has_members), import::read)
     }],
     changes: &[

@@ -1,7 +1,7 @@
-//! Patroni's failover rule, after `ha.py` and `postgresql/sync.py` of Patroni 4.1.
+//! Patroni's failover rule, based on `ha.py` and `postgresql/sync.py` in Patroni 4.1.
 //!
-//! The primary renews a lease in the store, or demotes itself. When the lease expires, the standbys race for it. In the
-//! synchronous modes, only a standby with every acknowledged commit can win.
+//! The primary must renew a lease in the configuration store, or else it demotes itself. When the lease expires,
+//! the standbys race for it. In the synchronous modes, only a standby with every acknowledged commit can win.
 
 use super::clauses;
 use super::standbys::{Selection, StandbyNames};
@@ -31,7 +31,7 @@ pub(super) struct Patroni {
     pub max_lag_bytes: u32,
     ttl_s: u32,
     first_primary: Option<NodeId>,
-    /// The known synchronous standbys of the first primary.
+    /// The known synchronous standbys of the initial primary.
     sync: NodeSet,
     nosync: NodeSet,
     nofailover: NodeSet,
@@ -110,7 +110,7 @@ impl Patroni {
         net.copies(standbys, (self.waits() && self.is_strict).into())
     }
 
-    /// The state of a primary that holds the lease.
+    /// Returns the next state for a primary that holds the lease.
     fn with_lease(&self, net: &Net, before: &State) -> State {
         let streaming = net.replicas(before.primary);
         let in_sync = if self.mode == "off" { streaming } else { streaming.and(net.registered) };
@@ -119,7 +119,8 @@ impl Patroni {
         State { in_sync, registered: net.registered, ..before.stays(copies, clause) }
     }
 
-    /// The state of a primary that continues without the store, and so cannot change its synchronous standbys.
+    /// Returns the next state for a primary that keeps running without the store, and therefore cannot change its
+    /// synchronous standbys.
     fn without_store(&self, net: &Net, before: &State) -> State {
         let (reach, streaming) = (net.reach(before.primary), net.replicas(before.primary));
         let (copies, sync) = (self.copies(net, streaming), self.synchronous(before.primary, before.in_sync));
@@ -141,7 +142,8 @@ impl Patroni {
         }
     }
 
-    /// The standbys that can win the lease, or the reason why there are none.
+    /// Returns the standbys that can win the leader lease. If there are none, returns the count and the explanation
+    /// that say why.
     fn candidates(&self, net: &Net, before: &State, sync: Selection) -> Result<NodeSet, (Tally, Clause)> {
         let (allowed, otherwise): (NodeSet, Clause) = match self.mode {
             "off" => (net.servers, no_successor),
@@ -165,7 +167,8 @@ impl Patroni {
         if self.mode != "quorum" {
             return Ok(left);
         }
-        // The compared standbys must overlap every set that can acknowledge a commit.
+        // The standbys with which a candidate compares its position must overlap every set that can acknowledge a
+        // commit.
         let need = sync.size.saturating_sub(self.sync_count) + 1;
         let compared = |node| net.reach(node).and(sync.certain).minus(self.nofailover).len();
         match left.iter().map(compared).max().unwrap_or(0) {
@@ -174,7 +177,8 @@ impl Patroni {
         }
     }
 
-    /// The standbys that may have acknowledged a commit which the new primary lacks. `None` if it lacks no commit.
+    /// Returns the standbys that may have acknowledged a commit that the new primary lacks, or `None` if no commit
+    /// is lost.
     fn lost_with(&self, net: &Net, before: &State, sync: Selection, new: NodeId) -> Option<NodeSet> {
         // A candidate ignores a `nofailover` member, even if that member is ahead.
         let ignored = net.servers.minus(net.reach(new)).or(self.nofailover);
@@ -190,7 +194,7 @@ impl Patroni {
         }
     }
 
-    /// The state after the lease has expired.
+    /// Returns the state after the lease has expired and the standbys have raced for it.
     fn race(&self, net: &Net, before: &State) -> State {
         let sync = self.synchronous(before.primary, before.in_sync);
         let able = match self.candidates(net, before, sync) {

@@ -1,4 +1,4 @@
-//! Simulates Patroni with timeouts that fit between two steps.
+//! Simulates Patroni with timeouts short enough to expire between two failure steps.
 //!
 //! A standby that Patroni would not promote gets priority 0, whatever the reason. `synchronous_standby_names` is
 //! approximated by strict quorum mode.
@@ -14,7 +14,8 @@ use crate::survive::simulation::{Cast, priorities, reason};
 use crate::survive::systems::failover::run::{choice, ms};
 use crate::survive::systems::failover::{Controller, Failover, run};
 
-/// The time in which the primary chooses its synchronous standby.
+/// How long the other standbys stay disconnected at start-up, so that the primary chooses the intended synchronous
+/// standby.
 const HEAD_START: Span = Span::ms(300);
 
 pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) -> Result<Scenario, Words> {

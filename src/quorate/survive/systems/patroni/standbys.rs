@@ -1,10 +1,10 @@
-//! The standbys that acknowledge a commit.
+//! Determines which standbys must acknowledge a commit.
 
 use crate::model::NodeSet;
 use crate::survive::model::Member;
 use crate::survive::systems::failover::select;
 
-/// A set of standbys that may be only partly known.
+/// The set of synchronous standbys, whose members may be only partly known.
 #[derive(Clone, Copy)]
 pub(super) struct Selection {
     pub certain: NodeSet,
@@ -30,12 +30,14 @@ impl Selection {
         Self { certain, possible: certain, size: certain.len() }
     }
 
-    /// The smallest possible number of selected standbys among these nodes.
+    /// Returns the smallest number of synchronous standbys that can be in `nodes`, given that the set is only
+    /// partly known.
     pub fn fewest_in(self, nodes: NodeSet) -> usize {
         self.certain.and(nodes).len().max(self.size.saturating_sub(self.possible.minus(nodes).len()))
     }
 
-    /// The largest possible number of selected standbys among these nodes.
+    /// Returns the largest number of synchronous standbys that can be in `nodes`, given that the set is only partly
+    /// known.
     pub fn most_in(self, nodes: NodeSet) -> usize {
         self.size - self.fewest_in(self.possible.minus(nodes))
     }
@@ -86,7 +88,8 @@ impl StandbyNames {
         }
     }
 
-    /// The matching nodes, in order of preference. A name that matches no node is a standby that is not connected.
+    /// Returns the nodes that match the standby names, grouped into tiers from most to least preferred. A name that
+    /// matches no node is a standby that is not connected.
     pub fn tiers(&self, nodes: &[Member]) -> Vec<NodeSet> {
         let matching = |names: &[String]| {
             select(nodes, |node| {

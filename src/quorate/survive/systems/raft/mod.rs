@@ -1,12 +1,13 @@
-//! etcd, Consul and KRaft: more than half of the voters.
+//! The quorum rule for etcd, Consul and KRaft, which need more than half of the voters.
 //!
-//! While Consul has a leader, its autopilot removes the servers that gossip finds dead from the voters, down to
-//! `min_quorum` (`Autopilot.pruneDeadServers`). Its limit of a minority at a time never binds, as a majority is left.
+//! While Consul has a leader, its autopilot removes voters that gossip reports as dead, until only `min_quorum`
+//! remain (`Autopilot.pruneDeadServers`). Autopilot removes at most a minority at a time, but that limit never
+//! applies here because a majority is still running.
 //!
-//! Over a cut link, a leader that reaches a majority stays, and one that does not steps down for a node that does.
-//! That takes PreVote and CheckQuorum (Ongaro's thesis, §9.6 and §6.2), which etcd has by default since 3.5.
-//! If the leader is lost too, the logs that are ahead may all be on nodes that reach no majority. They cannot win, and
-//! vote for no other.
+//! When a link fails, the leader stays if it reaches a majority. Otherwise, it steps down in favour of a node that
+//! does. This requires PreVote and CheckQuorum (Ongaro's thesis, §9.6 and §6.2), which etcd enables by default
+//! since 3.5. If the leader also fails, the newest logs may all be on nodes that cannot reach a majority. Those
+//! nodes cannot win, and they will not vote for any other node.
 
 crate::model::translations!(crate::survive::systems::raft);
 
@@ -17,14 +18,14 @@ use crate::survive::model::rule::{Rule, led, loses_if_forced, no_voter};
 use crate::survive::model::{Cluster, Loss, Step, System};
 use crate::survive::simulation::{Model, stakes, voting};
 
-/// What differs between the systems that use Raft.
+/// The behaviour and texts that differ between the Raft-based systems.
 pub(super) struct Dialect {
     /// Whether a learner accepts client requests.
     pub learners_serve: bool,
     pub notes: fn(&Cluster) -> Vec<Words>,
-    /// As [`Rule::data_at_risk`].
+    /// Returns the phrase that says how data can be lost. Implements [`Rule::data_at_risk`].
     pub data_at_risk: fn() -> Words,
-    /// As [`Rule::data_caveat`].
+    /// Returns a caveat about durability, if one applies. Implements [`Rule::data_caveat`].
     pub data_caveat: fn() -> Option<Words>,
 }
 
@@ -40,11 +41,12 @@ struct Raft {
     dialect: Dialect,
     system: System,
     votes: Weights,
-    /// The nodes that take requests.
+    /// The nodes that accept client requests.
     servers: Weights,
-    /// The fewest voters that an autopilot leaves, if there is one.
+    /// The minimum number of voters that Consul's autopilot keeps, or `None` if dead servers are never removed.
     min_quorum: Option<u128>,
-    /// The voters that count as down. They may only lag, in which case an autopilot keeps them.
+    /// The number of voters that count as down from the start. They may only be lagging, in which case autopilot
+    /// keeps them.
     stale: u128,
 }
 
@@ -57,7 +59,7 @@ pub(super) fn rule(cluster: &Cluster, dialect: Dialect, min_quorum: Option<u128>
 }
 
 impl Raft {
-    /// The number of voters after these steps, and the places at which any of them may be up.
+    /// Returns the number of voters after the failure steps, and the sites at which voters may still be running.
     fn voters(&self, steps: &[Step]) -> (u128, Places) {
         let (mut count, mut places, mut damage) = (self.votes.total, Places::MAX, Damage::default());
         let Some(least) = self.min_quorum else { return (count, places) };

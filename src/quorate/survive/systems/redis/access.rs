@@ -10,7 +10,7 @@ use crate::survive::input::settings::is_among;
 const DENIALS: &str = "nocommands -@all -@admin -@dangerous -@slow -@pubsub -@transaction -slaveof -replicaof \
     -info -ping -config -client -multi -exec -publish -subscribe";
 
-/// Records an assumption for each such setting. `group` is the name of the monitored primary.
+/// Records an assumption for each setting that may block connections. `group` is the name of the monitored primary.
 pub(super) fn check(files: &[File<'_>], group: &str, primary: Option<&Address>, report: &mut Report) {
     let servers = || files.iter().filter(|file| file.role == Some(Role::Server));
     let sentinels = || files.iter().filter(|file| file.named("monitor", group).is_some());

@@ -25,7 +25,7 @@ pub(super) const COMMON_DIRECTIVES: &str = "bind bind-source-addr port dir daemo
 pub(super) enum Kind {
     /// A directive, a command, or a field of a raw RESP3 reply.
     Words,
-    /// A field of any other reply.
+    /// A field of a reply other than `INFO` or raw RESP3.
     Reply,
     /// A field of `INFO`.
     Info,
@@ -35,7 +35,7 @@ pub(super) struct Entry<'a> {
     /// The lines of the key and of the value, which may be the same.
     pub lines: [Line<'a>; 2],
     pub kind: Kind,
-    /// The first word, with "replica" in place of "slave".
+    /// The directive or field name, normalised by replacing "slave" with "replica".
     pub key: String,
     pub values: Vec<String>,
 }
@@ -45,13 +45,13 @@ impl Entry<'_> {
         self.values.first().map_or("", String::as_str)
     }
 
-    /// A part of an `INFO` value such as `ip=…,port=…`.
+    /// Returns the named subfield of an `INFO` value such as `ip=…,port=…`.
     pub fn part(&self, name: &str) -> Option<&str> {
         self.value().split(',').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
     }
 }
 
-/// The words of a line in lower case, without reply numbers, quotes and comments.
+/// Splits a line into lower-case words, dropping `redis-cli`'s item numbers, quotes and comments.
 fn split(text: &str) -> Vec<String> {
     let is_index = |word: &&str| word.strip_suffix([')', '#']).is_some_and(|own| own.parse::<u32>().is_ok());
     // In an ACL rule, `#` starts the hash of a password.

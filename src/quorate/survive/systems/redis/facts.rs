@@ -1,4 +1,4 @@
-//! What pasted Redis files and output may leave unknown.
+//! The assumptions that the Redis importer may make when its input is incomplete.
 
 use crate::scenario::{Words, words};
 use crate::survive::model::facts::{Fact, Scope};
@@ -6,7 +6,7 @@ use crate::survive::model::{Cluster, Member, phrases};
 
 pub(super) const MIN_REPLICAS: &str = "min-replicas-to-write";
 
-/// Prints what a sentinel knows about the primary, the replicas and the other sentinels.
+/// The command that prints what a sentinel knows about the primary, the replicas and the other sentinels.
 pub(super) const STATUS: &str = r"printf 'SENTINEL %s NAME\n' master replicas sentinels | redis-cli -p 26379";
 
 pub(super) const ALL: &[Fact] = &[
@@ -26,8 +26,8 @@ pub(super) const ALL: &[Fact] = &[
     RUNNING,
 ];
 
-/// A sentinel never forgets a replica or another sentinel, so its file and its counts include retired ones.
-/// The subject is empty if only sentinels are in doubt.
+/// The assumption that all listed members are running. A sentinel never forgets a replica or another sentinel, so
+/// its file and its counts include retired members. The argument is empty if only the sentinels are uncertain.
 pub(super) const RUNNING: Fact = Fact::named("running", |_| words!("which members are running"))
     .assuming(|_| words!("All members are assumed to be running, although sentinels also list retired ones."))
     .settled_by(STATUS)
@@ -49,7 +49,8 @@ pub(super) const SENTINEL_COUNT: Fact = Fact::named("sentinel-count", |_| words!
     .otherwise(|cluster, _| vec![with_two_more(cluster, true)])
     .affecting(Scope::Failovers);
 
-/// The subject is a sentinel, or empty for all sentinels.
+/// The assumption that a sentinel's host was guessed correctly. Its argument is the sentinel's name, or empty for
+/// all sentinels.
 pub(super) const SENTINEL_HOST: Fact = Fact::named("sentinel-host", host_of)
     .assuming(|name| match name {
         "" => words!("The sentinels’ hosts are a guess. Ask two sentinels; do not mix names and IPs."),
@@ -63,7 +64,8 @@ pub(super) const SERVER_HOSTS: Fact = Fact::named("server-hosts", |_| words!("th
     .settled_by(STATUS)
     .otherwise(|cluster, _| at_each_site(cluster, &replicas(cluster, "")));
 
-/// The subject is a replica, or empty for all replicas.
+/// The assumption that a replica has the default priority. Its argument is the replica's name, or empty for all
+/// replicas.
 pub(super) const PRIORITY: Fact = Fact::named("replica-priority", priority_of)
     .assuming(|name| match name {
         "" => words!("An unknown `replica-priority` is assumed to be 100."),
@@ -87,8 +89,8 @@ pub(super) const QUORUM: Fact = Fact::named("quorum", |_| words!("the sentinel q
         [1, sentinels(cluster, "").len()].map(|own| cluster.with_option("quorum", own)).into()
     });
 
-/// The subject is "1" if the setting is known to be positive.
-/// The alternative is the strictest value at which the cluster accepts writes before any failure.
+/// The assumption about the value of `min-replicas-to-write`. Its argument is "1" if the setting is known to be
+/// positive. The analysis also tries the strictest value at which the cluster accepts writes before any failure.
 pub(super) const MIN_REPLICAS_TO_WRITE: Fact = Fact::named(MIN_REPLICAS, |_| phrases::name(MIN_REPLICAS))
     .assuming(|least| {
         words!("`min-replicas-to-write` is assumed to be {count}.", count = u32::from(least == "1"))
@@ -99,7 +101,8 @@ pub(super) const MIN_REPLICAS_TO_WRITE: Fact = Fact::named(MIN_REPLICAS, |_| phr
     })
     .otherwise(|cluster, _| vec![cluster.with_option(MIN_REPLICAS, replicas(cluster, "").len().max(1))]);
 
-/// The subject is an option with a second value, as in `quorum=3`.
+/// The assumption that the last of an option's conflicting values applies. The subject is the option with its other
+/// value, such as `quorum=3`.
 pub(super) const OTHER_VALUE: Fact =
     Fact::named("other-value", |setting| words!("whether {setting} applies", setting))
         .assuming(|setting| {
@@ -119,14 +122,16 @@ pub(super) const REPLICA_LINK: Fact =
         .assuming(|_| words!("`INFO` shows that a replica is disconnected, but does not identify it."))
         .affecting(Scope::Everything);
 
-/// The subject is a replica that is running, but has lost its link to the primary.
+/// The assumption that a running replica counts as down because it has lost its link to the primary. Its argument
+/// is the replica's name.
 pub(super) const DISCONNECTED: Fact = Fact::named("disconnected", phrases::name)
     .assuming(|name| {
         words!("{name} is not replicating, so it counts as down, although it may hold old data.", name)
     })
     .open_while(|cluster, name| cluster.nodes.iter().any(|node| node.name == name && !node.started));
 
-/// The subject is a directive that may block connections.
+/// The assumption that all nodes can connect to each other despite a directive that may block connections. The
+/// subject is the directive's name.
 pub(super) const ACCESS: Fact = Fact::named("access", |name| words!("the {name} setting", name))
     .assuming(|name| {
         let cause = match name {
@@ -157,14 +162,14 @@ fn priority_of(name: &str) -> Words {
     }
 }
 
-/// The running replica with this name, or all of them if no node has the name.
+/// Returns the index of the running replica with this name, or of all running replicas if no node has the name.
 fn replicas(cluster: &Cluster, name: &str) -> Vec<usize> {
     let servers = cluster.nodes.iter().enumerate().filter(|(_, node)| !node.arbiter && node.started);
     let is_known = cluster.nodes.iter().any(|node| node.name == name);
     servers.skip(1).filter(|(_, node)| !is_known || node.name == name).map(|own| own.0).collect()
 }
 
-/// The sentinel with this name, or all of them if no node has the name.
+/// Returns the index of the sentinel with this name, or of all sentinels if no node has the name.
 fn sentinels(cluster: &Cluster, name: &str) -> Vec<usize> {
     let named = cluster.index_of(name);
     (0..cluster.nodes.len())
@@ -177,7 +182,7 @@ fn without_a_replica(cluster: &Cluster, is_possible: bool) -> Vec<Cluster> {
     all.map(|own| cluster.with_nodes(&[own], |node| node.started = false)).collect()
 }
 
-/// The clusters with these nodes at each listed site, and elsewhere.
+/// Returns the variants of the cluster in which `nodes` are moved to each listed site in turn, or outside all sites.
 fn at_each_site(cluster: &Cluster, nodes: &[usize]) -> Vec<Cluster> {
     let sites = (0..cluster.sites.len()).map(Some).chain([None]);
     sites

@@ -16,7 +16,8 @@ pub(super) enum Role {
 pub(super) struct File<'a> {
     pub role: Option<Role>,
     directives: Vec<(&'a str, &'a [String])>,
-    /// Whether some directives may belong to a neighbouring file.
+    /// Whether some directives may belong to the previous or next file, because several files were pasted without
+    /// separators.
     is_ambiguous: bool,
 }
 
@@ -29,7 +30,7 @@ impl<'a> File<'a> {
         self.values(key)?.first().map(String::as_str)
     }
 
-    /// The other arguments of the directive whose first argument is `name`.
+    /// Returns the remaining arguments of the last `key` directive whose first argument is `name`.
     pub fn named(&self, key: &str, name: &str) -> Option<&'a [String]> {
         let all = self.directives.iter().filter(|own| own.0 == key);
         all.filter_map(|own| own.1.split_first()).rfind(|own| own.0 == name).map(|own| own.1)
@@ -45,7 +46,7 @@ impl<'a> File<'a> {
         self.role == Some(Role::Server) && self.directives.iter().any(|own| is_among(own.0, "bind port dir"))
     }
 
-    /// The address at which other processes reach this one.
+    /// Returns the address at which other processes reach this file's process, if it is known.
     pub fn address(&self) -> Option<Address> {
         let bound = self.values("bind").unwrap_or_default().iter().map(|host| host.trim_start_matches('-'));
         let (local, public): (Vec<_>, Vec<_>) =
@@ -62,7 +63,8 @@ impl<'a> File<'a> {
         (!self.is_ambiguous).then(|| Address::new(host, port.unwrap_or(default)))
     }
 
-    /// Whether a directive starts the next file.
+    /// Returns whether the directive `key` cannot belong to this configuration file, and therefore starts the next
+    /// of several concatenated files.
     fn ends_before(&self, key: &str, role: Option<Role>) -> bool {
         let is_single =
             is_among(key, "bind port dir replicaof replica-priority replica-announce-ip myid announce-ip");

@@ -20,7 +20,7 @@ use replies::{info_priorities, record_length};
 use serde_json::{Map, Value};
 
 const NUMBERS: [&str; 4] = ["quorum", MIN_REPLICAS, "min-replicas-max-lag", "down-after-milliseconds"];
-/// Settings that are not modelled, each with the values at which it could change a result.
+/// The Redis settings that are not modelled, as `(name, values that could change a result, assumption to record)`.
 const NOT_MODELLED: [(&str, &str, &Fact); 8] = [
     ("include", "*", &UNUSED),
     ("cluster-enabled", "yes", &UNUSED),
@@ -38,7 +38,7 @@ const NOT_MODELLED: [(&str, &str, &Fact); 8] = [
 /// Sentinel directives that do not name a primary.
 const GLOBAL: &str =
     "myid current-epoch announce-* resolve-hostnames deny-scripts-reconfig sentinel-user sentinel-pass";
-/// Sentinel directives for one primary that change no result.
+/// Per-primary Sentinel directives that do not affect the results.
 const HARMLESS: &str = "auth-* config-epoch leader-epoch failover-timeout parallel-syncs notification-script \
     client-reconfig-script master-reboot-down-after-period primary-reboot-down-after-period";
 const INFO_FIELDS: &str = "master_* replica_* replicas_* repl_* sentinel_* second_repl_offset connected_replicas \
@@ -70,13 +70,13 @@ struct Reader<'a> {
     report: &'a mut Report,
     /// The name of the monitored primary.
     group: Option<&'a str>,
-    /// The first line that names another primary.
+    /// The number of the first input line that refers to a monitored primary other than `primary_name`.
     other_group: Option<usize>,
     layout: Layout,
-    /// Every value of the numeric options. The last one is used.
+    /// Every value found for a numeric option. The last value of each option is used.
     numbers: Vec<(&'static str, u32)>,
     options: Map<String, Value>,
-    /// The other sentinels in the current file.
+    /// The `known-sentinel` addresses in the `sentinel.conf` that is being parsed.
     peers: Vec<Address>,
     /// Whether the current `INFO` is from a replica.
     is_replica: bool,
@@ -137,7 +137,7 @@ impl<'a> Reader<'a> {
         is_own
     }
 
-    /// Reads a setting. Like the methods below, returns whether it was understood.
+    /// Parses and records one Redis or Sentinel setting. Returns whether the importer recognises the setting.
     fn setting(&mut self, line: Line<'_>, key: &str, value: &str) -> Result<bool, Refusal> {
         if let Some(name) = NUMBERS.into_iter().find(|name| *name == key) {
             self.numbers.push((name, number(line, name, value)?));
@@ -230,7 +230,7 @@ impl<'a> Reader<'a> {
     fn finish(mut self, all: &[Entry<'_>], files: &[File<'_>]) -> Result<Cluster, Refusal> {
         access::check(files, self.group.unwrap_or_default(), self.layout.primaries.first(), self.report);
         let last = |key: &str| all.iter().rfind(|entry| entry.key == key);
-        // `INFO replication` has this field exactly if the server requires replicas.
+        // `INFO replication` has this field if and only if the server requires replicas for writes.
         if last("min_replicas_good_replicas").is_some()
             && !self.numbers.iter().any(|own| own.0 == MIN_REPLICAS && own.1 > 0)
         {
@@ -272,7 +272,6 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Whether a command only reads.
 fn is_query(command: &str, argument: Option<&&str>) -> bool {
     command == "info"
         || argument.is_some_and(|own| is_among(own, "get master masters replicas slaves sentinels ckquorum"))

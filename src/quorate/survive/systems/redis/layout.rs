@@ -7,7 +7,7 @@ use crate::survive::model::{Cluster, Member, System};
 use std::collections::BTreeSet;
 
 const DEFAULT_PRIORITY: u32 = 100;
-/// Longer lists are truncated. The cluster is then still rejected as too large.
+/// The length at which process lists are truncated. A truncated cluster is still rejected as too large.
 pub(super) const LISTED_MAX: usize = 256;
 
 #[derive(Clone, PartialEq, Eq)]
@@ -33,23 +33,23 @@ pub(super) struct Process {
     pub id: Option<String>,
     pub priority: Option<u32>,
     pub is_down: bool,
-    /// Whether it lags or is silent, but no sentinel has flagged it yet.
+    /// Whether the process is lagging or unresponsive, although no sentinel has flagged it yet.
     pub is_stale: bool,
-    /// Whether it counts as down only because its link to the primary is broken.
+    /// Whether the replica counts as down only because its link to the primary is broken.
     pub is_disconnected: bool,
-    /// Whether the primary's `INFO` lists it.
+    /// Whether the primary's `INFO` lists this replica.
     pub is_connected: bool,
-    /// Whether a sentinel has reported its state.
+    /// Whether a sentinel has reported the state of this process.
     pub has_status: bool,
 }
 
-/// The replicas or the sentinels.
+/// The processes with one role, either replicas or sentinels.
 #[derive(Default)]
 pub(super) struct Processes {
     pub list: Vec<Process>,
-    /// The largest total that any source reports. `None` if no source is complete.
+    /// The largest number of processes that the input reports, or `None` if it gives no complete count.
     count: Option<usize>,
-    /// Whether a reply counts those that are running.
+    /// Whether a reply gives the number of processes that are running.
     pub is_checked: bool,
 }
 
@@ -58,7 +58,7 @@ impl Processes {
         self.list.iter().position(|own| own.address.as_ref() == Some(address))
     }
 
-    /// The process at an address, which is added if it is new.
+    /// Returns the process at `address`, adding it if it is new.
     pub fn at(&mut self, address: Address) -> &mut Process {
         let index = self.find(&address).unwrap_or_else(|| {
             self.list.truncate(LISTED_MAX);
@@ -86,7 +86,8 @@ impl Processes {
 pub(super) struct Layout {
     /// Each address that the input gives for the primary. The first one is used.
     pub primaries: Vec<Address>,
-    /// Where a client reached the primary. This may be a proxy, so it does not determine the primary's machine.
+    /// The address at which a client reached the primary. It may belong to a proxy, so it does not identify the
+    /// primary's machine.
     pub queried_primary: Option<Address>,
     pub replicas: Processes,
     pub sentinels: Processes,
@@ -97,7 +98,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Adds the processes that own these files.
+    /// Adds the processes that these configuration files belong to.
     pub fn add_owners(&mut self, files: &[File<'_>], report: &mut Report) {
         // `INFO` may contradict the other sources about who replicates from whom.
         let is_primary = |own: &Process| own.address.as_ref() == self.primaries.first();
@@ -127,7 +128,8 @@ impl Layout {
         self.assign_priorities(files);
     }
 
-    /// Fills in the priorities that no sentinel has reported.
+    /// Fills in each `replica-priority` that no sentinel has reported, using the configuration files and `INFO`
+    /// replies.
     fn assign_priorities(&mut self, files: &[File<'_>]) {
         let (mut owned, mut of_replicas, mut unowned) =
             (Vec::new(), Vec::new(), self.info_priorities.clone());
@@ -151,7 +153,7 @@ impl Layout {
                 list.iter_mut().for_each(|own| own.priority = own.priority.or_else(|| all.first().copied()));
             }
         }
-        // An unexplained value may override any of the files.
+        // A priority that cannot be attributed to a replica may override any of the files.
         if unowned.iter().all(|own| *own == DEFAULT_PRIORITY || owned.iter().any(|known| known.1 == *own)) {
             for (index, priority) in owned.iter().copied().rev() {
                 list[index].priority.get_or_insert(priority);
@@ -277,7 +279,8 @@ fn place(cluster: &mut Cluster, all: &[&Process], servers: usize, report: &mut R
     unknown
 }
 
-/// Names the nodes and sites. A host name stands for the whole machine, so it goes to the site if there is one.
+/// Names the nodes and sites. A host name identifies the whole machine, so it becomes the site's name if the node
+/// has a site.
 fn name(cluster: &mut Cluster, addresses: &[Option<&Address>], servers: usize, report: &mut Report) {
     let mut sites = vec![Member::new(""); cluster.sites.len()];
     for (node, address) in cluster.nodes.iter_mut().zip(addresses) {

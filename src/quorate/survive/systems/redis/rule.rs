@@ -1,5 +1,6 @@
-//! Redis with Sentinel: once `quorum` sentinels consider the primary down, a majority elects a leader. It promotes
-//! the replica with the best priority and then the greatest offset (`sentinel.c`). Nothing fences the old primary.
+//! The failover rule for Redis with Sentinel. Once `quorum` sentinels consider the primary down, a majority elects
+//! a leader. That leader promotes the replica with the best priority, and breaks ties by the highest replication
+//! offset (`sentinel.c`). The old primary is not fenced.
 
 use crate::model::{NodeId, NodeSet};
 use crate::scenario::{Refusal, Words, words};
@@ -17,14 +18,14 @@ pub(super) const MAX_LAG_S: u32 = 10;
 
 pub(super) struct Redis {
     pub quorum: u32,
-    /// 0 if the check is disabled, which a maximum lag of 0 also does.
+    /// The effective `min-replicas-to-write`. It is 0 if the check is disabled, which is also the case if the
+    /// maximum lag is 0.
     pub min_replicas: u32,
     pub max_lag_s: u32,
     pub wait: u32,
     pub sentinels: u32,
     pub down_after_ms: u32,
     pub appends: bool,
-    /// The number of running servers.
     servers: u32,
     has_candidate: bool,
     priorities: Vec<f64>,
@@ -54,7 +55,8 @@ impl Redis {
         self.quorum.max(self.sentinels / 2 + 1) as usize
     }
 
-    /// The sentinels that reach a quorum which considers the primary down.
+    /// Returns the sentinels that can start a failover, because they reach a quorum of sentinels that consider the
+    /// primary down.
     fn challengers(&self, net: &Net, primary: NodeId) -> NodeSet {
         let suspecting = net.arbiters.and(net.up).minus(net.reach(primary));
         suspecting
@@ -63,7 +65,8 @@ impl Redis {
             .collect()
     }
 
-    /// The replicas among which the offset decides, if this sentinel can be elected.
+    /// Returns the reachable replicas with the best priority, from which `sentinel` would choose by replication
+    /// offset. The set is empty if the sentinel cannot be elected.
     fn choice(&self, net: &Net, sentinel: NodeId) -> NodeSet {
         let is_elected = net.reach(sentinel).and(net.arbiters).len() >= self.votes_needed();
         let (seen, priority) = (net.replicas(sentinel), |node: &NodeId| self.priorities[node.index()]);
@@ -80,13 +83,14 @@ impl Redis {
         net.copies(net.replicas(primary), self.min_replicas.max(self.wait))
     }
 
-    /// The copies of a promoted replica. Other replicas follow it only if a sentinel can reconfigure them.
+    /// Counts the replicas of a newly promoted primary. A replica follows it only if a sentinel can reconfigure
+    /// that replica.
     fn copies_after(&self, net: &Net, promoted: NodeId) -> Tally {
         net.copies(followers(net, promoted), self.min_replicas.max(self.wait))
     }
 }
 
-/// The other servers that a promoted replica and some sentinel reach.
+/// Returns the other servers that both the promoted replica and at least one sentinel can reach.
 fn followers(net: &Net, promoted: NodeId) -> NodeSet {
     let told = net.arbiters.and(net.up).iter().fold(NodeSet::EMPTY, |told, own| told.or(net.reach(own)));
     net.replicas(promoted).and(told)
@@ -177,7 +181,7 @@ impl Controller for Redis {
     }
 
     fn window(&self, is_cut_off: bool, verdict: Verdict) -> Option<Words> {
-        // With enough replicas on its side, the old primary never refuses.
+        // With enough replicas on its side, the old primary never rejects writes.
         let goes_on = matches!(verdict, Verdict::BothSides | Verdict::OneSide);
         let (count, lag) = (if goes_on { 0 } else { self.min_replicas }, self.max_lag_s);
         is_cut_off.then(|| match count {

@@ -1,4 +1,4 @@
-//! Simulates Redis with timeouts that fit between two steps.
+//! Simulates Redis with timeouts short enough to expire between two failure steps.
 
 use super::rule::Redis;
 use crate::model::SettingValue::{Number, Switch};
@@ -12,7 +12,8 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step], _: &[usize]) ->
     let primaries = Failover::new(cluster, Redis::new).map_err(reason)?.primaries(steps);
     let mut run = run::of(cluster, cast, steps, &primaries)?;
     let redis = Redis::new(cluster).map_err(reason)?;
-    // On the scale of `down-after-milliseconds`, which decides whether the old primary stops before the failover.
+    // Scale the lag by the same factor as `down-after-milliseconds`, because their ratio decides whether the old
+    // primary stops before the failover.
     let lag = u64::from(redis.max_lag_s) * 1_000 * 300 / u64::from(redis.down_after_ms);
     let settings = [
         ("sentinels", Number(redis.sentinels)),

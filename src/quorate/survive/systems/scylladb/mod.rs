@@ -1,4 +1,4 @@
-//! The descriptor of ScyllaDB, which shares Cassandra's rule.
+//! Describes ScyllaDB for the fault-tolerance analysis. It shares Cassandra's quorum rule.
 
 use super::{Descriptor, cassandra};
 use crate::survive::model::profile::Profile;

@@ -1,4 +1,4 @@
-//! What the ZooKeeper importer may have to assume.
+//! The assumptions that the ZooKeeper importer may make when its input is incomplete.
 
 use crate::scenario::words;
 use crate::survive::model::facts::{Fact, Scope};

@@ -1,6 +1,7 @@
-//! ZooKeeper's `zoo.cfg`, its dynamic configuration file and the output of `config`: all are Java properties.
+//! Imports ZooKeeper's `zoo.cfg`, its dynamic configuration file and the output of `config`, which all use the Java
+//! properties format.
 //!
-//! Groups and weights are read as by `QuorumHierarchical.parse`.
+//! Groups and weights are interpreted as in ZooKeeper's `QuorumHierarchical.parse`.
 
 use super::facts;
 use crate::scenario::{Refusal, words};
@@ -18,7 +19,7 @@ struct Property<'a> {
     value: String,
 }
 
-/// The starts of the keys that describe the ensemble. A number follows each.
+/// The prefixes of the keys that describe the ensemble. Each is followed by a number.
 const NUMBERED: [&str; 3] = ["server.", "group.", "weight."];
 
 impl Property<'_> {
@@ -26,7 +27,7 @@ impl Property<'_> {
         NUMBERED.iter().any(|prefix| self.key.starts_with(prefix))
     }
 
-    /// Whether this looks as if it described the ensemble, and is not read, or not to its end.
+    /// Returns whether this property appears to describe the ensemble, but the parser ignores all or part of it.
     fn is_stray(&self) -> bool {
         if self.is_numbered() {
             let (_, client) = self.value.split_once(';').unwrap_or_default();
@@ -35,7 +36,7 @@ impl Property<'_> {
         let key = self.key.to_ascii_lowercase();
         let is_misspelt = NUMBERED.iter().any(|prefix| key.starts_with(prefix.trim_end_matches('.')))
             && key.ends_with(|c: char| c.is_ascii_digit());
-        // As behind the name of a file that `grep` prints, or in a command line.
+        // The setting may be in the middle of a line, for example after a file name printed by `grep` or in a command.
         let is_hidden = ["oraclePath", "dynamicConfigFile", "peerType=observer", "readonlymode.enabled=true"]
             .iter()
             .any(|setting| self.line.text.find(setting).is_some_and(|at| at > 0));
@@ -46,7 +47,7 @@ impl Property<'_> {
     }
 }
 
-/// Properties such as `server.1`, by their numbers.
+/// Properties such as `server.1`, keyed by their numbers.
 type Numbered<'a> = BTreeMap<u64, &'a Property<'a>>;
 
 /// Whether a text has a setting that only ZooKeeper has.
@@ -61,7 +62,7 @@ pub(in crate::survive::systems) fn is_config(text: &str) -> bool {
     })
 }
 
-/// Reads the ensemble.
+/// Parses the ensemble as a cluster.
 pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> {
     let properties = last_file(properties(text, report), report);
     let servers = numbered(&properties, "server.", report)?;
@@ -112,7 +113,7 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     hosts::check_voters(voters(), report);
     super::status::check(text, voters().count(), nodes.len(), report)?;
     let addresses: Vec<_> = nodes.iter().map(|node| node.name.clone()).collect();
-    // Some installers make a server's id from its address.
+    // Some installers derive a server's ID from its address.
     let are_small = ids.iter().all(|&id| id <= 255);
     names::assign(&mut nodes, |index| {
         format!("server.{}", if are_small { ids[index] } else { index as u64 + 1 })
@@ -127,7 +128,8 @@ pub(super) fn read(text: &str, report: &mut Report) -> Result<Cluster, Refusal> 
     Ok(Cluster::new(System::ZooKeeper, nodes))
 }
 
-/// The hosts of the voters, for a system that depends on the ensemble. Flags whatever a simple majority cannot express.
+/// Returns the voters' hosts, for a system such as Kafka that depends on the ensemble. Flags any setting that a
+/// simple majority cannot represent.
 pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) -> Vec<String> {
     let mut servers = BTreeMap::new();
     for own in last_file(properties(text, report), report) {
@@ -143,8 +145,8 @@ pub(in crate::survive::systems) fn voter_hosts(text: &str, report: &mut Report) 
     servers.into_values().filter(|node| !node.learner).map(|node| node.name).collect()
 }
 
-/// The properties without the ensembles of all files but the last. A file ends at a prompt, or where one of the keys
-/// that each file has is repeated.
+/// Removes the ensemble properties of all pasted files except the last. A file ends at a shell prompt, or where a
+/// standard key such as `tickTime` is repeated.
 fn last_file<'a>(mut properties: Vec<Property<'a>>, report: &mut Report) -> Vec<Property<'a>> {
     let (mut lists, mut seen) = (Lists::new(), BTreeSet::new());
     let (mut start, mut chosen, mut file) = (0, 0, 0);
@@ -163,7 +165,7 @@ fn last_file<'a>(mut properties: Vec<Property<'a>>, report: &mut Report) -> Vec<
         }
     }
     lists.last(Clone::clone, report);
-    // Groups may have been shown by a command of their own, before the only list.
+    // If there is only one server list, keep earlier groups, because a separate command may have printed them.
     let is_replaced = properties.iter().any(|old| old.key.starts_with("server.") && old.line.number < chosen);
     properties.retain(|property| !(is_replaced && property.is_numbered() && property.line.number < chosen));
     properties
@@ -190,7 +192,6 @@ fn server(property: &Property<'_>) -> Result<Member, Refusal> {
     Ok(node)
 }
 
-/// Gives the servers their weights and groups.
 fn weigh(
     nodes: &mut BTreeMap<u64, Member>,
     groups: &Numbered<'_>,
@@ -209,7 +210,7 @@ fn weigh(
             let id = line.whole_number(id)?;
             let node = nodes.get_mut(&id).ok_or_else(|| unknown(*line))?;
             if node.learner {
-                // An observer's weight counts towards its group's, though it never votes.
+                // An observer's weight counts towards its group's total, although the observer never votes.
                 if weights.get(&id).is_none_or(|weight| weight.value.parse() != Ok(0)) {
                     return Err(line.refuse(words!("a group whose observers have weight 0")));
                 }
@@ -221,7 +222,7 @@ fn weigh(
     Ok(())
 }
 
-/// The properties whose keys are `prefix` and a number. Of two with one key, the later counts, as in Java.
+/// Returns the properties whose keys consist of `prefix` and a number. As in Java, the last duplicate wins.
 fn numbered<'a>(
     properties: &'a [Property<'a>],
     prefix: &str,
@@ -251,7 +252,7 @@ fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
     let (mut lines, mut properties) = (lines(text).peekable(), Vec::new());
     while let Some(line) = lines.next() {
         if is_comment(line.text) || is_client_log(line.text) {
-            // A `#` may be the prompt of root, which common code examines.
+            // A `#` may be a root prompt, so such lines are left for the shared import code to check.
             if !line.text.starts_with('#') {
                 report.account(line);
             }
@@ -265,7 +266,7 @@ fn properties<'a>(text: &'a str, report: &mut Report) -> Vec<Property<'a>> {
             report.account(next);
             last = next;
         }
-        // A command that names servers may have failed, or changed only some.
+        // Do not read servers from a `reconfig` command, because it may have failed or changed only some of them.
         for piece in if joined.contains("reconfig -") { vec![joined.as_str()] } else { pieces(&joined) } {
             let (key, value) = split(piece);
             let property = Property { line, key: unescaped(key), value: unescaped(value) };

@@ -1,4 +1,4 @@
-//! The descriptor of ZooKeeper.
+//! Describes ZooKeeper for the fault-tolerance analysis: its limits, input formats, quorum rule and simulation model.
 
 crate::model::translations!(crate::survive::systems::zookeeper);
 

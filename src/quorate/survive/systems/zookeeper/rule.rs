@@ -1,6 +1,7 @@
-//! ZooKeeper: more than half of the weight in more than half of the groups (`QuorumHierarchical.containsQuorum`).
+//! ZooKeeper's quorum rule. A quorum needs more than half of the weight in more than half of the groups
+//! (`QuorumHierarchical.containsQuorum`).
 //!
-//! Without groups, the voters are one group, and that is the plain majority.
+//! If no groups are configured, all voters form one group, which gives a simple majority.
 
 use crate::scenario::{Refusal, Words, words};
 use crate::survive::model::check::missing;
@@ -11,7 +12,8 @@ use crate::survive::model::{Cluster, Member, Step};
 use std::collections::BTreeSet;
 
 struct ZooKeeper {
-    /// The groups that have any weight; the others do not count.
+    /// The nodes' voting weights in each `group.N` of a hierarchical quorum. Groups with a total weight of 0 are
+    /// omitted, because they do not count.
     groups: Vec<Weights>,
     voters: Weights,
     nodes: Weights,

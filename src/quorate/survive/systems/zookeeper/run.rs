@@ -8,7 +8,7 @@ use crate::survive::simulation::{Cast, in_every_group, majority, plain, ruled};
 
 use std::collections::BTreeSet;
 
-/// Gives the leader the greatest ID, which Zab elects when the logs are equal.
+/// Orders the nodes so that the leader has the highest ID, because Zab elects that node when the logs are equal.
 pub(super) fn cast(cluster: &Cluster, _: &[Step], leader: Option<usize>) -> Cast {
     let mut nodes: Vec<usize> = (0..cluster.nodes.len()).collect();
     if let Some(leader) = leader.filter(|leader| *leader < nodes.len()) {
@@ -17,7 +17,7 @@ pub(super) fn cast(cluster: &Cluster, _: &[Step], leader: Option<usize>) -> Cast
     Cast::of(nodes)
 }
 
-/// Zab, with a majority in a majority of the groups.
+/// Builds a Zab scenario whose quorums need a majority within a majority of the groups.
 pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Result<Scenario, Words> {
     let of_group = |group| {
         let stake = |node: &Member| Stake::new(if node.group == group { node.weight() } else { 0 });
@@ -41,7 +41,7 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, _: &[Step], _: &[usize]) -> Res
     Ok(run)
 }
 
-/// Votes as an expression, in which a node stands once for each of its votes.
+/// Converts weighted votes to a quorum expression in which each node appears once per vote.
 fn as_expr(rule: &Rule) -> Expr {
     Expr::choose(rule.threshold(0).0 as usize, each_vote(rule, NodeSet::full(rule.nodes())))
 }

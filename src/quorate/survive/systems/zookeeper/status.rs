@@ -1,4 +1,5 @@
-//! The output of `mntr`, `srvr` and `zkServer.sh status`. It names no servers, so a degraded ensemble is rejected.
+//! Checks the output of `mntr`, `srvr` and `zkServer.sh status`. A degraded ensemble is rejected, because this
+//! output does not say which servers are down.
 
 use crate::scenario::{Refusal, words};
 use crate::survive::input::Report;
@@ -8,7 +9,7 @@ use crate::survive::input::source::{Line, lines, refuse_line};
 const FAILURES: [&str; 4] =
     ["not currently serving", "Error contacting service", "Connection refused", "Cannot open channel"];
 
-/// The starts of the other lines.
+/// The prefixes of the lines in normal status output.
 #[rustfmt::skip]
 const STARTS: [&str; 14] = [
     "zk_", "Mode:", "ZooKeeper JMX", "Using config:", "Client port found:", "Zookeeper version:", "Latency min",
@@ -19,7 +20,7 @@ pub(super) fn check(text: &str, voters: usize, servers: usize, report: &mut Repo
     // Two different commands may show the same leader.
     let mut leaders = [Vec::new(), Vec::new()];
     let zxid = |line: &str| u64::from_str_radix(line.strip_prefix("Zxid: 0x")?, 16).ok();
-    // The upper half is the epoch. Followers show a new one only after its first write.
+    // The upper 32 bits of a zxid are the epoch. Followers show a new epoch only after its first write.
     let newest = lines(text).filter_map(|line| zxid(line.text)).filter(|own| *own as u32 > 0).max();
     for line in lines(text).filter(|line| !line.text.starts_with('#')) {
         let is_degraded = match line.text.split_whitespace().collect::<Vec<_>>()[..] {

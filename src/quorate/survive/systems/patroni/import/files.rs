@@ -13,7 +13,7 @@ const LOCAL: &str = "scope name namespace log restapi ctl bootstrap watchdog tag
 const LOCAL_POSTGRESQL: &str = "listen connect_address data_dir authentication";
 /// The keys that nearly every dynamic configuration has.
 const TIMEOUTS: &str = "ttl loop_wait retry_timeout";
-/// The other top-level keys of the dynamic configuration.
+/// The top-level keys of Patroni's dynamic configuration, apart from those in `TIMEOUT_KEYS`.
 const DYNAMIC: &str = "postgresql pause failsafe_mode synchronous_mode synchronous_mode_strict synchronous_node_count \
     synchronous_cross_site maximum_lag_on_failover maximum_lag_on_syncnode max_timelines_history check_timeline \
     primary_start_timeout primary_stop_timeout master_start_timeout master_stop_timeout primary_race_backoff \
@@ -24,7 +24,7 @@ const NESTED: &str =
 
 pub(super) struct Setting<'a> {
     pub line: Line<'a>,
-    /// The keys, joined by dots.
+    /// The setting's YAML keys from the top level down, joined by dots.
     pub path: String,
     pub value: String,
 }
@@ -69,7 +69,7 @@ impl<'a> File<'a> {
 pub(super) struct Files<'a> {
     /// The output of `patronictl show-config`, or a part of it.
     pub dynamic: Option<File<'a>>,
-    /// Each `patroni.yml`.
+    /// The `patroni.yml` files, one for each pasted server.
     pub local: Vec<File<'a>>,
     /// Whether the whole dynamic configuration was pasted, so that an absent setting has its default.
     pub is_complete: bool,
@@ -140,7 +140,8 @@ impl<'a> Files<'a> {
         self.dynamic.as_ref().map_or(&[], |file| &file.keys)
     }
 
-    /// Adds the blocks of one pasted text. A repeated key starts another file.
+    /// Sorts the top-level YAML blocks of one pasted text into the dynamic configuration and the `patroni.yml`
+    /// files. A repeated key starts another `patroni.yml`.
     fn add(&mut self, blocks: &[Block<'a>], report: &mut Report) {
         let runs: Vec<_> = blocks.chunk_by(|a, b| is_local(a) == is_local(b)).collect();
         let mut local = File::default();

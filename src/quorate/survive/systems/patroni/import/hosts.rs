@@ -1,4 +1,5 @@
-//! Finds the store's members, and the nodes that share a machine. Addresses never reach the cluster.
+//! Finds the members of Patroni's configuration store, and the nodes that share a machine. Addresses are never
+//! stored in the cluster.
 
 use super::files::{File, Files};
 use super::list::Row;
@@ -12,11 +13,11 @@ use crate::survive::systems::etcd;
 use crate::survive::systems::failover::CONTROLLER_SITES;
 use crate::survive::systems::patroni::facts;
 
-/// The settings that contain addresses of the store.
+/// The settings that contain addresses of the configuration store.
 const ENDPOINTS: &str = "etcd.host etcd.hosts etcd.url etcd3.host etcd3.hosts etcd3.url zookeeper.hosts \
     raft.self_addr raft.partner_addrs consul.host consul.url";
 
-/// What is known about the machine of a node.
+/// The name and addresses that identify a node's machine.
 struct Machine {
     /// The node's name, which is often its host name.
     name: String,
@@ -43,7 +44,7 @@ impl Machine {
     }
 }
 
-/// The distinct store addresses in the files. Stops counting far above the size of any real store.
+/// Returns the distinct store addresses in the files, up to a limit far above the size of any real store.
 fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
     let settings = files.iter().flat_map(|file| &file.settings).filter(|own| is_among(&own.path, ENDPOINTS));
     let mut all = Vec::new();
@@ -57,7 +58,7 @@ fn endpoints<'a>(files: &'a [File<'_>]) -> Vec<&'a str> {
     all
 }
 
-/// The store's voting members. Empty if they are unknown.
+/// Returns the voting members of the configuration store, or an empty list if they are unknown.
 fn store(
     text: &str,
     files: &Files<'_>,
@@ -90,7 +91,7 @@ fn store(
         return Ok(listed.iter().map(|(node, urls)| (node.clone(), machine(node, urls))).collect());
     }
     let machines: Vec<_> = endpoints(&files.local).into_iter().map(|own| Machine::new("", &[own])).collect();
-    // A Consul address is that of an agent, which need not be a server.
+    // A Consul address points to an agent, which need not be a server.
     if machines.len() >= 3 && !uses("consul.") {
         report.assume(&facts::STORE_MEMBERS, "");
         let host =
@@ -104,7 +105,8 @@ fn store(
     Ok(Vec::new())
 }
 
-/// Adds the store's members to the servers, and sets the `host` of each node that shares a machine.
+/// Appends the members of the configuration store to `nodes`, and sets the `host` of each node that shares a
+/// machine with another.
 pub(super) fn place(
     nodes: &mut Vec<Member>,
     rows: &[Row<'_>],
@@ -123,7 +125,8 @@ pub(super) fn place(
     let mut machines: Vec<Machine> = rows.iter().map(machine).collect();
     let mut taken = nodes.iter().map(|node| node.name.clone()).collect();
     for (node, machine) in store(text, files, &machines, report)? {
-        // The name of a database's machine must not stand for just one process on it.
+        // Rename a store member that is named after a database's machine, because that name must refer to the whole
+        // machine.
         let named = Machine::new(&node.name, &[]);
         let is_taken = machines[..rows.len()].iter().any(|server| server.is_same(&named));
         let name = if is_taken { report.invent(&format!("etcd-{}", node.name)) } else { node.name.clone() };

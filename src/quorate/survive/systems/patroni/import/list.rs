@@ -10,7 +10,7 @@ use serde_json::Value;
 
 const BARS: [char; 2] = ['|', '│'];
 
-/// A member, as it is listed.
+/// One member in the output of `patronictl list`.
 pub(super) struct Row<'a> {
     pub line: Line<'a>,
     /// The column names and values. `Tags` and `Lag` can occur more than once.
@@ -53,7 +53,7 @@ impl List<'_> {
     }
 }
 
-/// The cells between bars or tabs, with single spaces.
+/// Splits a line into cells at vertical bars or tabs, and collapses the whitespace in each cell.
 fn cells(text: &str) -> Vec<String> {
     let separators: &[char] = if text.contains(BARS) { &BARS } else { &['\t'] };
     text.strip_prefix(BARS).unwrap_or(text).split_terminator(separators).map(single_spaced).collect()
@@ -77,7 +77,8 @@ pub(super) fn has_list(text: &str) -> bool {
         || lines(text).any(|line| is_header(line.text))
 }
 
-/// Reads the last list. Also returns the text with the lines of all lists blanked.
+/// Parses the last `patronictl list` output in the text. Also returns a copy of the text in which all member lists
+/// are blanked out.
 pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<List<'a>>, String), Refusal> {
     let (all, mut rest): (Vec<_>, Vec<_>) = (lines(text).collect(), text.lines().collect());
     let (mut lists, mut index): (Vec<List<'a>>, _) = (Vec::new(), 0);
@@ -124,7 +125,7 @@ pub(super) fn read<'a>(text: &'a str, report: &mut Report) -> Result<(Option<Lis
     Ok((lists.pop(), rest.join("\n")))
 }
 
-/// Each reader starts at the first of the given lines, and returns the lines that it has used.
+/// Parsers for the output formats. Each starts at the first of the given lines, and returns the lines that it consumed.
 impl<'a> List<'a> {
     fn read_table(&mut self, lines: &[Line<'a>]) -> Result<Vec<Line<'a>>, Refusal> {
         let (columns, has_bars, mut used) =

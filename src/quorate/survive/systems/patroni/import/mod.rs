@@ -73,7 +73,7 @@ fn check_size(count: usize) -> Result<(), Refusal> {
     }
 }
 
-/// Checks the roles, and moves the leader to the front.
+/// Validates the names and roles in a member list, and returns its rows with the leader first.
 fn leader_first(List { start, mut rows, .. }: List<'_>) -> Result<Vec<Row<'_>>, Refusal> {
     check_size(rows.len())?;
     let leader = rows.iter().position(|row| row.get("Role") == "Leader" && server(row).started);
@@ -160,7 +160,8 @@ fn server(row: &Row<'_>) -> Member {
     }
 }
 
-/// The options that follow from the roles in the member list.
+/// Returns the Patroni options, as `(name, value)` pairs, that follow from roles such as `Sync Standby` in the
+/// member list.
 fn shown_by_roles(rows: &[Row<'_>], nodes: &[Member]) -> Vec<(&'static str, Value)> {
     let count = nodes.iter().filter(|node| node.sync).count();
     let is_eligible = |node: &Member| node.started && !node.nosync && node.priority > 0.0 && node.lag == 0;
@@ -173,7 +174,8 @@ fn shown_by_roles(rows: &[Row<'_>], nodes: &[Member]) -> Vec<(&'static str, Valu
     }
 }
 
-/// Records what the member list leaves open about the standbys. One that has stopped streaming counts as down.
+/// Records assumptions for the details of the standbys that the member list does not show. A standby that has
+/// stopped streaming counts as down.
 fn assume_about_standbys(
     cluster: &mut Cluster,
     rows: &[Row<'_>],

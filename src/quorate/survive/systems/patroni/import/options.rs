@@ -14,7 +14,8 @@ use crate::survive::model::facts::{UNUSED, UNUSED_FOR_DATA, UNUSED_FOR_FAILOVER}
 use crate::survive::model::{Cluster, System};
 use serde_json::Value;
 
-/// Reads an option. Returns `None`, and records an assumption, if the rule cannot model its value.
+/// Parses the value of the Patroni option `name`. Returns `None`, and records an assumption, if the failover
+/// analysis cannot model the value.
 fn value(
     name: &str,
     setting: &Setting<'_>,
@@ -47,7 +48,8 @@ fn value(
     Ok(value)
 }
 
-/// Whether an unknown option could change a result. `synchronous_mode` has already been read.
+/// Returns whether an option with an unknown value could change a result. `synchronous_mode` must already have been
+/// read.
 fn matters(name: &str, cluster: &Cluster, is_mode_known: bool) -> bool {
     let mode = cluster.options.get("synchronous_mode").and_then(Value::as_str).unwrap_or("off");
     match name {
@@ -60,7 +62,8 @@ fn matters(name: &str, cluster: &Cluster, is_mode_known: bool) -> bool {
     }
 }
 
-/// Sets the options. `shown` contains the values that follow from the member list.
+/// Sets the cluster's options from the configuration files. `implied` contains the option values that follow from
+/// the member list.
 pub(super) fn read(
     cluster: &mut Cluster,
     rows: &[Row<'_>],
@@ -122,7 +125,7 @@ pub(super) fn read(
     Ok(())
 }
 
-/// Records the settings that could change a result, but that the rule does not model.
+/// Reports the Patroni settings that could change a result, but that the failover analysis does not model.
 pub(super) fn assume_unused(files: &Files<'_>, rows: &[Row<'_>], report: &mut Report) {
     let has_timelines = rows.iter().all(|row| !row.get("TL").is_empty() || !super::server(row).started);
     for setting in files.local.iter().chain(&files.dynamic).flat_map(|file| &file.settings) {

@@ -37,7 +37,7 @@ pub(super) fn pair(text: &str) -> Option<(&str, &str)> {
         .then(|| (name, value.trim()))
 }
 
-/// The pairs of `{a: 1, b: 2}`. The braces are optional.
+/// Parses a flow mapping such as `{a: 1, b: 2}` into keys and values. The braces are optional.
 pub(super) fn pairs(text: &str) -> Vec<(&str, &str)> {
     let inner = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
     let (mut depth, mut quote) = (0, None);

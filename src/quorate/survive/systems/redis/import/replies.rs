@@ -11,14 +11,16 @@ use crate::survive::input::settings::{is_among, refuse};
 use crate::survive::input::source::{Line, refuse_line};
 use crate::survive::model::Cluster;
 
-/// Sentinels send a ping every second, but flag a silent process only after `down-after-milliseconds`.
+/// The time without a ping reply after which a process counts as stale. Sentinels ping every second, but flag a
+/// process only after `down-after-milliseconds`.
 const SILENCE_MS_MAX: u64 = 5_000;
 
 fn second_primary(line: Line<'_>) -> Refusal {
     refuse_line(line.number, words!("from a cluster with one primary"), words!("a second primary"))
 }
 
-/// The address in the command that printed `role:master`. Several such replies must have the same replication ID.
+/// Returns the address in the command that printed `role:master`. Fails if several such replies do not share a
+/// replication ID.
 pub(super) fn queried_primary(all: &[Entry<'_>]) -> Result<Option<Address>, Refusal> {
     let mut starts = (0..all.len()).filter(|at| all[*at].key == "role" && all[*at].value() == "master");
     let id = |start: usize| {
@@ -54,11 +56,11 @@ pub(super) fn info_priorities(all: &[Entry<'_>]) -> Result<Vec<u32>, Refusal> {
     Ok(priorities)
 }
 
-/// The number of fields in the `SENTINEL` record that starts here, or 1 if none does.
+/// Returns how many leading `entries` form one record of a `SENTINEL` reply, or 1 if they do not start a record.
 pub(super) fn record_length(entries: &[Entry<'_>]) -> usize {
     let is_field = |index: &usize| {
         let own = &entries[*index];
-        // After any other record, a priority starts a `redis.conf`.
+        // Unless the record describes a replica, `replica-priority` is the start of a `redis.conf`.
         let is_replica =
             entries[..*index].iter().any(|other| other.key == "flags" && other.value().contains("slave"));
         (is_replica || own.key != "replica-priority")
